@@ -191,6 +191,9 @@ pub enum Error {
     /// Rejected by a check or simulation: nothing happened.
     #[error("{0}")]
     Rejected(Refused),
+    /// A contract is too old for a query or a message. Nothing happened.
+    #[error("{message}")]
+    Outdated { message: String, refused: Refused },
     /// Included in a block, but failed.
     #[error("transaction {txhash} failed in block {height}: {refused}")]
     Failed { txhash: String, height: u64, gas_used: u64, gas_wanted: u64, refused: Refused },
@@ -240,7 +243,9 @@ impl Error {
             Self::Config(_) | Self::Keyring(_) => Kind::Config,
             Self::Unreachable { .. } | Self::Protocol { .. } => Kind::Unreachable,
             Self::NotFound(_) => Kind::NotFound,
-            Self::Rejected(_) | Self::NotIncluded { .. } | Self::InvalidField(_) => Kind::Rejected,
+            Self::Rejected(_) | Self::Outdated { .. } | Self::NotIncluded { .. } | Self::InvalidField(_) => {
+                Kind::Rejected
+            }
             Self::Failed { .. } => Kind::Failed,
             Self::TimedOut { .. } | Self::Unconfirmed { .. } | Self::Lookalike { .. } => Kind::TimedOut,
         }
@@ -269,7 +274,9 @@ impl Error {
     /// Code and message of the chain, if it rejected or failed the transaction.
     pub fn refused(&self) -> Option<&Refused> {
         match self {
-            Self::Rejected(refused) | Self::Failed { refused, .. } => Some(refused),
+            Self::Rejected(refused) | Self::Outdated { refused, .. } | Self::Failed { refused, .. } => {
+                Some(refused)
+            }
             _ => None,
         }
     }

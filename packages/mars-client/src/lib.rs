@@ -7,20 +7,22 @@
 //! |---|---|
 //! | Input and files | [`io`], [`table`], [`network`], [`keyring`] |
 //! | A Cosmos chain | [`chain`] queries it, [`tx`] signs and sends, and [`interchain`] reaches other chains |
-//! | The protocol's state | [`contracts`], and [`coins`] for the two forms of USDM and XMS |
+//! | The protocol's state | [`Mars`] is the handle, [`protocol`] has a module for each contract, and [`coins`] for the two forms of USDM and XMS |
 //! | What users do | [`trade`], [`checkout`], [`statement`], [`proposal`], [`deploy`] |
 
 pub mod chain;
 pub mod checkout;
 pub mod coins;
-pub mod contracts;
+
 pub mod deploy;
 mod error;
 pub mod interchain;
 pub mod io;
 pub mod keyring;
+mod mars;
 pub mod network;
 pub mod proposal;
+pub mod protocol;
 pub mod statement;
 pub mod table;
 pub mod trade;
@@ -31,3 +33,4 @@ mod vectors;
 pub use cosmrs::proto;
 pub use cosmrs::{AccountId, Any};
 pub use error::{Error, Kind, Refused, Result};
+pub use mars::{Mars, parse_id};

@@ -17,7 +17,7 @@ use crate::io::{atomic_file, decimal, json};
 use crate::{Error, Result};
 
 /// A network file.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Network {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chain_name: Option<String>,
@@ -30,7 +30,7 @@ pub struct Network {
     #[serde(default)]
     pub assets: Vec<Asset>,
     #[serde(default)]
-    pub mars: Mars,
+    pub mars: Settings,
     #[serde(flatten)]
     pub other: Map<String, Value>,
 }
@@ -105,7 +105,7 @@ pub struct DenomUnit {
 
 /// The protocol's settings.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub struct Mars {
+pub struct Settings {
     /// `test` on networks without value.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub keyring_backend: Option<String>,
@@ -168,6 +168,11 @@ impl Network {
                 self.chain_id
             ))
         })
+    }
+
+    /// The name of the protocol's contract at this address.
+    pub fn name_of(&self, address: &str) -> Option<&str> {
+        self.mars.contracts.iter().find(|(_, it)| it.address == address).map(|(name, _)| name.as_str())
     }
 
     /// Finds a coin of the bank module.

@@ -4,12 +4,12 @@ use std::fs;
 use std::path::PathBuf;
 
 use mars_client::coins::Coins;
-use mars_client::contracts::airdrop::{Entry, Published};
-use mars_client::contracts::delegator;
-use mars_client::contracts::drop_list::DropList;
 use mars_client::deploy::Deployment;
 use mars_client::keyring::{Backend, Keyring};
 use mars_client::network::Network;
+use mars_client::protocol::airdrop::{Entry, Published};
+use mars_client::protocol::delegator;
+use mars_client::protocol::drop_list::DropList;
 use mars_merkle::{Leaf, root_of};
 use serde_json::json;
 

@@ -5,8 +5,7 @@ use std::time::Duration;
 
 use mars_client::chain::rpc::{METHOD_NOT_FOUND, RpcClient, RpcError};
 use mars_client::io::moment;
-use mars_client::{AccountId, Error};
-use mars_inspect::NetworkView;
+use mars_client::{AccountId, Error, Mars};
 use mars_node::dev::NodeInfo;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -23,8 +22,8 @@ pub struct DevClient {
 }
 
 impl DevClient {
-    pub fn open(view: &NetworkView) -> Result<Self, Error> {
-        let node = view.chain()?.node().to_string();
+    pub fn open(mars: &Mars) -> Result<Self, Error> {
+        let node = mars.chain().node().to_string();
         Ok(Self { rpc: RpcClient::new(&node, TIMEOUT)?, node })
     }
 
@@ -83,11 +82,11 @@ impl DevClient {
 
 /// Impersonates `account` while `sending` runs.
 pub async fn impersonated<T>(
-    view: &NetworkView,
+    mars: &Mars,
     account: &AccountId,
     sending: impl Future<Output = mars_client::Result<T>>,
 ) -> Result<T, Error> {
-    let node = DevClient::open(view)?;
+    let node = DevClient::open(mars)?;
     let (info, _) = node.info().await?;
     let already =
         info.everyone_impersonated || info.impersonated.iter().any(|address| address == account.as_ref());

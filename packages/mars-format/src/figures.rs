@@ -2,19 +2,12 @@
 
 use cosmwasm_std::Uint128;
 use cw20::Expiration;
-use mars_client::contracts::value::Status;
-use mars_client::network::Asset;
-use mars_client::network::amount::decimal_text;
+use mars_client::protocol::value::Status;
 
-pub use mars_client::network::amount::grouped;
+pub use mars_client::network::amount::{amount_text, decimal, grouped};
 
 /// Units of time in seconds, longest first.
 const SPANS: [(u64, &str); 4] = [(86_400, "day"), (3_600, "hour"), (60, "minute"), (1, "second")];
-
-/// `value` × 10^-`decimals`, with thousands separators: `1,234.5`.
-pub fn decimal(value: Uint128, decimals: u32) -> String {
-    grouped(&decimal_text(value, decimals))
-}
 
 /// A block time, in seconds since 1970, like `2026-11-24 22:33:00 UTC`.
 pub fn utc(seconds: u64) -> String {
@@ -91,11 +84,6 @@ pub fn percent(bp: Option<Uint128>) -> String {
 /// Formats an amount of LP tokens.
 pub fn lp_text(units: Uint128) -> String {
     format!("{} LP", decimal(units, 6))
-}
-
-/// Formats an amount in whole tokens: `1,234.5 USDC`.
-pub fn amount_text(value: Uint128, asset: &Asset) -> String {
-    format!("{} {}", decimal(value, asset.decimals()), asset.symbol)
 }
 
 pub fn expiration(expires: Expiration) -> String {

@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use cosmwasm_std::Uint128;
 use mars_client::io::moment::MAX_TIMESTAMP;
 use mars_client::network::Asset;
-use mars_client::{Error, Refused};
+use mars_client::{Error, Mars, Refused};
 use mars_types::{Refusal, RefusalCode as Code};
 
 use crate::figures::{decimal, exact_span, grouped, percent, utc};
@@ -155,6 +155,25 @@ pub fn coded_text(refusal: &Refusal, subject: &Subject) -> String {
 }
 
 /// A client's error for people, in which a refusal has units.
+pub trait Readable {
+    fn text(&self) -> String;
+
+    /// With assets and amounts as the user writes them.
+    fn text_in(&self, mars: &Mars, subject: &Subject) -> String;
+}
+
+impl Readable for Error {
+    fn text(&self) -> String {
+        error_text(self, &Subject::default())
+    }
+
+    fn text_in(&self, mars: &Mars, subject: &Subject) -> String {
+        let text = mars.with_symbols(&error_text(self, subject));
+        if self.refused().is_some() { mars.with_whole_coins(&text) } else { text }
+    }
+}
+
+/// Like [`Readable::text`], for a command whose subject is known.
 pub fn error_text(error: &Error, subject: &Subject) -> String {
     let Some(refusal) = error.refused().and_then(Refused::refusal) else { return error.to_string() };
     let text = coded_text(&refusal, subject);

@@ -3,9 +3,9 @@
 use std::sync::{Mutex, OnceLock};
 
 use cosmwasm_std::Uint128;
-use mars_client::contracts::units::unit;
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
+use mars_client::protocol::units::unit;
 use mars_types::{Contract, RefusalCode};
 
 #[derive(Debug, Default)]
@@ -26,11 +26,6 @@ impl Subject {
     /// The contracts that a proposal's messages go to.
     pub fn configures(&self, contracts: Vec<Contract>) {
         self.configured.get_or_init(|| contracts);
-    }
-
-    /// A subject with the same proposal, and nothing else.
-    pub fn of_same_proposal(&self) -> Self {
-        Self { configured: self.configured.clone(), ..Self::default() }
     }
 
     /// The unit of a field in those contracts, if they agree on it.

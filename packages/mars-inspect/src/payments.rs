@@ -1,19 +1,18 @@
 //! Shows payments, and finds those that a proposal made.
 
+use mars_client::chain::Event;
 use mars_client::chain::search::Page;
-use mars_client::chain::{Chain, Event};
 use mars_client::network::names::DAO;
 use mars_client::statement::Payment;
-use mars_client::{Error, Result};
+use mars_client::{Error, Mars, Result};
 use mars_types::events::{Executed, MessageExecuted, TypedEvent};
 use serde::Serialize;
 
-use crate::NetworkView;
 use crate::describe::values::{amount, word};
 
-pub fn text(view: &NetworkView, payment: &Payment) -> String {
-    let sum = amount(view, &payment.asset, payment.units());
-    match [&payment.from, &payment.to].map(|party| party.as_deref().map(|address| word(view, address))) {
+pub fn text(mars: &Mars, payment: &Payment) -> String {
+    let sum = amount(mars, &payment.asset, payment.units());
+    match [&payment.from, &payment.to].map(|party| party.as_deref().map(|address| word(mars, address))) {
         [Some(from), Some(to)] => format!("{from} pays {sum} to {to}"),
         [Some(from), None] => format!("{from} burns {sum}"),
         [None, to] => format!("{sum} is minted for {}", to.unwrap_or_default()),
@@ -33,8 +32,8 @@ pub struct Execution {
 
 impl Execution {
     /// Needs a node with an index.
-    pub async fn find(view: &NetworkView, chain: &Chain, proposal: u64) -> Result<Self> {
-        let dao = view.network()?.contract(DAO)?.address.as_str();
+    pub async fn find(mars: &Mars, proposal: u64) -> Result<Self> {
+        let dao = mars.contract(DAO)?;
         let ([kind, step], id) =
             ([Executed::TYPE, MessageExecuted::TYPE].map(|it| format!("wasm-{it}")), proposal.to_string());
         let is_its = |event: &Event| {
@@ -43,16 +42,17 @@ impl Execution {
                 && event.attribute("proposal") == Some(&id)
         };
         let query = format!("{kind}.proposal='{id}' AND {kind}._contract_address='{dao}'");
-        for tx in chain.search_txs(&query, Page::FIRST).await?.0 {
-            let tx = if tx.used_its_sequence() { tx } else { chain.tx(&tx.txhash).await?.unwrap_or(tx) };
+        for tx in mars.chain().search_txs(&query, Page::FIRST).await?.0 {
+            let tx =
+                if tx.used_its_sequence() { tx } else { mars.chain().tx(&tx.txhash).await?.unwrap_or(tx) };
             // Whoever executes it can put payments of their own before and after it, even within one message.
             let own = tx.events.iter().position(is_its).zip(tx.events.iter().rposition(is_its));
             let Some(events) = own.and_then(|(first, last)| tx.events.get(first..=last)) else { continue };
-            let payments = Payment::all(events, view.coins()?);
+            let payments = Payment::all(events, mars.coins());
             return Ok(Self {
                 txhash: tx.txhash,
                 height: tx.height,
-                time: chain.time_of(tx.height).await.ok(),
+                time: mars.chain().time_of(tx.height).await.ok(),
                 payments,
             });
         }

@@ -1,18 +1,16 @@
 //! All pause switches of the protocol and their state.
 
-use mars_client::chain::Chain;
-use mars_client::contracts::{list, older, pauses};
 use mars_client::network::Network;
 use mars_client::network::names::{
     AIRDROP, BRIDGE, COLLECTOR, FIXED_INCOME, HYPERLANE, INCENTIVES, MEMBERSHIP, ORACLE, PAYMENTS, STAKING,
     SWAP, TREASURY,
 };
+use mars_client::protocol::{older, pauses};
+use mars_client::{Error, Mars};
 use mars_format::figures::utc;
 use mars_types::Asset;
 use mars_types::pause::{PauseEntry, PauseSwitch};
 use serde_json::{Value, json};
-
-use crate::{InspectError, NetworkView};
 
 /// A pause switch of a contract.
 pub struct Switch {
@@ -26,8 +24,8 @@ pub struct Switch {
 
 impl Switch {
     /// Describes what does not work while it is paused.
-    pub fn stops(&self, view: &NetworkView) -> String {
-        stops(view, self.contract, &name(&self.id))
+    pub fn stops(&self, mars: &Mars) -> String {
+        stops(mars, self.contract, &name(&self.id))
     }
 
     /// When an active pause ends.
@@ -41,20 +39,20 @@ impl Switch {
     }
 
     /// Whether a guardian can pause it now, or renew its pause.
-    pub async fn may_be_paused(&self, view: &NetworkView, now: u64) -> Result<bool, InspectError> {
+    pub async fn may_be_paused(&self, mars: &Mars, now: u64) -> Result<bool, Error> {
         if !self.paused {
             return Ok(self.state.guardian_rests_until <= now);
         }
-        Ok(self.end().is_some() && !self.has_cooldown(view).await?)
+        Ok(self.end().is_some() && !self.has_cooldown(mars).await?)
     }
 
     /// Whether the guardian must wait between two pauses, and so cannot renew one. The stored state does not
     /// tell, because another release may have written it.
-    pub async fn has_cooldown(&self, view: &NetworkView) -> Result<bool, InspectError> {
+    pub async fn has_cooldown(&self, mars: &Mars) -> Result<bool, Error> {
         Ok(self.contract == STAKING
             || (self.contract == BRIDGE
                 && self.is_inbound()
-                && older::has_inbound_cooldown(&view.chain()?, self.address(view)?).await?))
+                && older::has_inbound_cooldown(mars.chain(), self.address(mars)?).await?))
     }
 
     /// Whether it stops transfers that arrive over the bridge, or returns over a Hyperlane route.
@@ -62,8 +60,8 @@ impl Switch {
         matches!(self.contract, BRIDGE | HYPERLANE) && self.id.get("home").is_some()
     }
 
-    fn address<'a>(&self, view: &'a NetworkView) -> Result<&'a str, InspectError> {
-        Ok(&view.network()?.contract(self.contract)?.address)
+    fn address<'a>(&self, mars: &'a Mars) -> Result<&'a str, Error> {
+        Ok(mars.contract(self.contract)?)
     }
 
     /// Its message with this name: `pause` or `unpause`.
@@ -86,20 +84,17 @@ pub fn contracts(network: &Network) -> Vec<&'static str> {
 }
 
 /// Fails if any contract does not answer.
-pub async fn all(view: &NetworkView, chain: &Chain) -> Result<Vec<Switch>, InspectError> {
-    let (switches, broken) = readable(view, chain).await?;
+pub async fn all(mars: &Mars) -> Result<Vec<Switch>, Error> {
+    let (switches, broken) = readable(mars).await?;
     broken.into_iter().next().map_or(Ok(switches), |(_, failure)| Err(failure))
 }
 
 /// The switches of the contracts that answer, and the other contracts with their failures.
-pub async fn readable(
-    view: &NetworkView,
-    chain: &Chain,
-) -> Result<(Vec<Switch>, Vec<(&'static str, InspectError)>), InspectError> {
-    let network = view.network()?;
+pub async fn readable(mars: &Mars) -> Result<(Vec<Switch>, Vec<(&'static str, Error)>), Error> {
+    let network = mars.network_file()?;
     let (mut switches, mut broken) = (vec![], vec![]);
     for contract in contracts(network) {
-        match of_contract(view, chain, contract).await {
+        match of_contract(mars, contract).await {
             Ok(found) => switches.extend(found),
             Err(failure) => broken.push((contract, failure)),
         }
@@ -108,14 +103,10 @@ pub async fn readable(
 }
 
 /// Leaves out ended airdrops, and what is not paused in pools of unknown tokens.
-async fn of_contract(
-    view: &NetworkView,
-    chain: &Chain,
-    contract: &'static str,
-) -> Result<Vec<Switch>, InspectError> {
-    let mut entries = pauses::watched(chain, view.network()?, contract).await?;
+async fn of_contract(mars: &Mars, contract: &'static str) -> Result<Vec<Switch>, Error> {
+    let mut entries = pauses::watched(mars, contract).await?;
     if contract == AIRDROP {
-        let open = open_campaigns(view, chain).await?;
+        let open = open_campaigns(mars).await?;
         entries.retain(|entry| open.contains(&entry.switch));
     }
     let switch = |PauseEntry { switch, state, paused }| Switch { contract, id: switch, state, paused };
@@ -123,9 +114,9 @@ async fn of_contract(
 }
 
 /// Labels of the campaigns that can still be claimed from.
-async fn open_campaigns(view: &NetworkView, chain: &Chain) -> Result<Vec<Value>, InspectError> {
-    let now = view.now().await?;
-    let campaigns = list::campaigns(chain, &view.network()?.contract(AIRDROP)?.address).await?;
+async fn open_campaigns(mars: &Mars) -> Result<Vec<Value>, Error> {
+    let now = mars.now().await?;
+    let campaigns = mars.airdrop().all_campaigns().await?;
     let open = campaigns.into_iter().filter(|campaign| campaign.end > now);
     Ok(open.map(|campaign| campaign.label.into()).collect())
 }
@@ -145,9 +136,9 @@ pub fn name(id: &Value) -> String {
 }
 
 /// Describes what does not work while `switch` is paused.
-pub fn stops(view: &NetworkView, contract: &str, switch: &str) -> String {
+pub fn stops(mars: &Mars, contract: &str, switch: &str) -> String {
     let symbol = || match Asset::from_key(switch) {
-        Ok(asset) => view.symbol(&asset),
+        Ok(asset) => mars.symbol(&asset),
         Err(_) => switch.into(),
     };
     match (contract, switch) {

@@ -6,14 +6,17 @@ use std::time::Duration;
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::{Chain, Included};
-use mars_client::coins::Coins;
+use mars_client::coins::Lookup;
 use mars_client::keyring::Key;
-use mars_client::network::{GasPrice, Network};
-use mars_client::tx::{Bidding, FeeChoice, GAS_ADJUSTMENT, Gas, Replacement, Signer, TxOptions};
-use mars_client::{AccountId, Any, Error, Kind, Refused, Result};
+use mars_client::network::GasPrice;
+use mars_client::network::names::ORACLE;
+use mars_client::proto::cosmwasm::wasm::v1::MsgExecuteContract;
+use mars_client::tx::{Bidding, FeeChoice, GAS_ADJUSTMENT, Gas, Replacement, Signer, TxOptions, message};
+use mars_client::{AccountId, Any, Error, Kind, Mars, Refused, Result};
 
-use crate::jobs::{Call, Job};
+use crate::jobs::Job;
 use crate::spending::Spending;
+use crate::tick::Call;
 
 /// How long a transaction is valid, unless five blocks take longer. A report that expires can be repeated
 /// before the oracle misses it.
@@ -134,10 +137,16 @@ impl Account {
     }
 
     /// The messages with which this account makes a call, with conversions between tokens and coins.
-    pub async fn messages(&self, chain: &Chain, network: &Network, call: &Call) -> Result<Vec<Any>> {
-        let (signer, messages) = (self.signer(chain)?, call.encode(network, self.sender())?);
-        Ok(Coins::of(network)
-            .prepare(&signer, self.granter.as_ref(), messages, call.lookup())
+    pub async fn messages(&self, mars: &Mars, call: &Call) -> Result<Vec<Any>> {
+        // The oracle pays nobody, and reports should not wait for a simulation to show that.
+        let is_report = |any| {
+            message::unpack(any).is_some_and(|it: MsgExecuteContract| mars.name(&it.contract) == ORACLE)
+        };
+        let lookup = if call.messages.iter().all(is_report) { Lookup::Balances } else { Lookup::Payouts };
+        let signer = self.signer(mars.chain())?;
+        Ok(mars
+            .coins()
+            .prepare(&signer, self.granter.as_ref(), call.messages.clone(), lookup)
             .await?
             .messages)
     }

@@ -6,21 +6,21 @@ use std::os::unix::fs::MetadataExt;
 use cosmwasm_std::Decimal;
 use futures_util::future::join_all;
 use mars_client::chain::Chain;
-use mars_client::contracts::older;
 use mars_client::io::http;
 use mars_client::network::GasPrice;
 use mars_client::network::amount::find_asset;
+use mars_client::protocol::older;
 use mars_client::{Error, Result};
-use mars_types::oracle::{InspectResponse, QueryMsg as OracleQuery};
 
 use crate::account::Account;
-use crate::jobs::{View, asset_of, guard, peg};
+use crate::jobs::{guard, peg};
 use crate::keeper::Finding;
 use crate::markets::Sample;
 use crate::node::{self, clock};
 use crate::prices::is_beyond;
 use crate::routes::{self, Route};
 use crate::shared::Shared;
+use crate::tick::{Tick, asset_of};
 use crate::{feed, grant};
 
 /// How far a source may be from the oracle, or from the other sources, bp.
@@ -41,23 +41,23 @@ pub async fn check(
     guard: Option<&Account>,
 ) -> Result<Vec<Finding>> {
     let mut found = nodes(shared).await;
-    let view = shared.view().await?;
+    let tick = shared.tick().await?;
     let contracts: Vec<_> =
-        view.network.mars.contracts.iter().map(|(name, it)| (name.as_str(), it.address.as_str())).collect();
+        tick.network().mars.contracts.iter().map(|(name, it)| (name.as_str(), it.address.as_str())).collect();
     found.extend(
-        older::unsupported(view.chain, &contracts).await?.map(|problem| finding("versions", Err(problem))),
+        older::unsupported(tick.chain(), &contracts).await?.map(|problem| finding("versions", Err(problem))),
     );
     found.extend(duplicates(shared));
-    found.extend(markets(shared, view).await?);
+    found.extend(markets(shared, tick).await?);
     found.push(gas_price(shared).await?);
     let denom = &shared.config.chain.max_gas_price.denom;
     found.extend(shared.config.watch.alert.first().map(|program| alert_program(program)));
     for (role, account) in accounts {
         let address: &str = account.address.as_ref();
-        if let Err(error) = account.check_record(view.now) {
+        if let Err(error) = account.check_record(tick.now) {
             found.push(finding(format!("fees of {address}"), Err(error.to_string())));
         }
-        let amount = view.chain.balance(address, denom).await?.amount;
+        let amount = tick.chain().balance(address, denom).await?.amount;
         let balance =
             if amount == "0" { Err(format!("it has no {denom}")) } else { Ok(format!("{amount}{denom}")) };
         found.push(finding(format!("{role} {address}"), balance));
@@ -69,24 +69,24 @@ pub async fn check(
             .map(|(_, account)| AsRef::<str>::as_ref(&account.address))
     };
     if let Some(guard) = guard {
-        found.push(finding("role of the guardian", grant::check(shared, view, guard).await?));
-        found.extend(unguarded_pegs(shared, view).await?);
-        let unwatched = routes::unwatched(view, &shared.routes).await?;
+        found.push(finding("role of the guardian", grant::check(shared, tick, guard).await?));
+        found.extend(unguarded_pegs(shared, tick).await?);
+        let unwatched = routes::unwatched(tick, &shared.routes).await?;
         found.extend(
             unwatched.into_iter().map(|alert| finding(format!("guard of {}", alert.about), Err(alert.text))),
         );
     }
     for (limits, payer) in shared.peg.iter().zip(of_role("key")) {
-        let pool = peg::pool(view, limits).await.map(|pool| format!("pool {pool}"));
+        let pool = peg::pool(tick, limits).await.map(|pool| format!("pool {pool}"));
         found.push(finding("pool of peg", pool.map_err(|error| error.to_string())));
-        let balance = view.balance(payer, &limits.coin.asset).await?;
+        let balance = tick.balance(payer, &limits.coin.asset).await?;
         let funds = match mars_math::value_floor(balance, mars_math::PRICE_ONE, limits.coin.decimals) {
             Ok(value) if value >= limits.min_trade => Ok("enough for peg.min_trade".into()),
             _ => Err(format!("{payer} has too little of peg.coin for peg.min_trade")),
         };
         found.push(finding("funds of peg", funds));
     }
-    found.extend(assets(shared, view, &of_role("feeder").collect::<Vec<_>>()).await?);
+    found.extend(assets(shared, tick, &of_role("feeder").collect::<Vec<_>>()).await?);
     found.extend(join_all(shared.routes.iter().map(|route| escrow(shared, route))).await);
     Ok(found)
 }
@@ -105,12 +105,12 @@ async fn escrow(shared: &Shared, route: &Route) -> Finding {
 }
 
 /// Compares the assets of the file with those of the oracle, in both directions.
-async fn assets(shared: &Shared, view: View<'_>, feeders: &[&str]) -> Result<Vec<Finding>> {
-    let sources = feed::sources(view).await?;
+async fn assets(shared: &Shared, tick: Tick<'_>, feeders: &[&str]) -> Result<Vec<Finding>> {
+    let sources = feed::sources(tick).await?;
     let fed = sources.sources.iter().filter(|entry| entry.source.feeders().is_some());
     let (mut found, mut omitted) = (vec![], fed.map(|entry| entry.asset.clone()).collect::<Vec<_>>());
     for name in shared.markets.names() {
-        let asset = find_asset(name, &view.network.assets)?;
+        let asset = find_asset(name, &tick.network().assets)?;
         omitted.retain(|other| *other != asset_of(asset));
         for feeder in feeders {
             let text = if feed::may_report(&sources, &asset.into(), feeder) {
@@ -124,7 +124,7 @@ async fn assets(shared: &Shared, view: View<'_>, feeders: &[&str]) -> Result<Vec
         }
     }
     for asset in omitted {
-        let (name, asset) = (view.symbol(&asset), asset.into());
+        let (name, asset) = (tick.symbol(&asset), asset.into());
         for feeder in feeders.iter().filter(|feeder| feed::may_report(&sources, &asset, feeder)) {
             let text = "the oracle expects its reports, but the file has no such [[asset]]";
             found.push(finding(format!("{name} by {feeder}"), Err(text.into())));
@@ -138,14 +138,14 @@ async fn assets(shared: &Shared, view: View<'_>, feeders: &[&str]) -> Result<Vec
 }
 
 /// Only the guard's own sources can show that a coin with a fixed price has lost its peg.
-async fn unguarded_pegs(shared: &Shared, view: View<'_>) -> Result<Vec<Finding>> {
-    let listed = shared.markets.names().filter_map(|name| find_asset(name, &view.network.assets).ok());
+async fn unguarded_pegs(shared: &Shared, tick: Tick<'_>) -> Result<Vec<Finding>> {
+    let listed = shared.markets.names().filter_map(|name| find_asset(name, &tick.network().assets).ok());
     let listed: Vec<_> = listed.map(asset_of).collect();
-    let assets = guard::assets::query(view).await?;
+    let assets = guard::assets::query(tick).await?;
     let omitted = assets.iter().filter(|it| it.fixed_price().is_some() && !listed.contains(&it.entry.asset));
     let text = "its price is fixed, so a depeg would go unnoticed: the file has no such [[asset]]";
     Ok(omitted
-        .map(|it| finding(format!("guard of {}", view.symbol(&it.entry.asset)), Err(text.into())))
+        .map(|it| finding(format!("guard of {}", tick.symbol(&it.entry.asset)), Err(text.into())))
         .collect())
 }
 
@@ -161,7 +161,7 @@ fn alert_program(program: &str) -> Finding {
 
 async fn gas_price(shared: &Shared) -> Result<Finding> {
     let [listed, GasPrice { amount: max, denom }] = shared.gas_prices()?;
-    let price = shared.watcher.chain.quoted_gas_price(&denom).await?.unwrap_or(listed.amount);
+    let price = shared.watcher.mars.chain().quoted_gas_price(&denom).await?.unwrap_or(listed.amount);
     let text = format!("the network asks for {price}{denom}, and max_gas_price is {max}{denom}");
     Ok(finding("gas price", if price <= max { Ok(text) } else { Err(text) }))
 }
@@ -179,13 +179,13 @@ fn duplicates(shared: &Shared) -> Vec<Finding> {
 }
 
 /// Reads every source, and compares it with the oracle.
-async fn markets(shared: &Shared, view: View<'_>) -> Result<Vec<Finding>> {
+async fn markets(shared: &Shared, tick: Tick<'_>) -> Result<Vec<Finding>> {
     shared.markets.forget().await;
     let (assets, currencies) = shared.markets.sample().await;
     let mut found: Vec<Finding> = currencies.iter().flat_map(|sample| market(sample, None)).collect();
     for sample in &assets {
-        let asset = find_asset(&sample.market.name, &shared.watcher.network.assets)?.into();
-        let oracle = match view.ask::<InspectResponse>("oracle", &OracleQuery::Inspect { asset }).await {
+        let asset = find_asset(&sample.market.name, &shared.watcher.mars.network().assets)?.into();
+        let oracle = match tick.oracle().inspect(asset).await {
             Ok(inspected) => inspected.price.map(|price| price.median),
             // The oracle does not know the asset.
             Err(Error::Rejected(_)) => None,
@@ -223,7 +223,12 @@ async fn nodes(shared: &Shared) -> Vec<Finding> {
     let probe = async |address: &String| {
         let chain = Chain::new(address).map_err(|_| "the address is not valid")?;
         let status = chain.status().await.map_err(|error| error.to_string())?;
-        node::check(&status, &shared.watcher.network.chain_id, shared.config.chain.max_block_age, clock())?;
+        node::check(
+            &status,
+            &shared.watcher.mars.network().chain_id,
+            shared.config.chain.max_block_age,
+            clock(),
+        )?;
         Ok::<_, String>((chain, status.height))
     };
     let probed = join_all(shared.watcher.nodes.iter().map(probe)).await;

@@ -4,19 +4,20 @@ use std::time::Duration;
 
 use cosmwasm_std::Decimal;
 use futures_util::future::join_all;
-use mars_client::contracts::list::PAGE;
 use mars_client::network::amount::find_asset;
+use mars_client::protocol::list::PAGE;
 use mars_client::{Error, Result};
 use mars_types::AssetUnchecked;
-use mars_types::oracle::{ExecuteMsg, FeedsResponse, QueryMsg, Report, Source, SourcesResponse};
+use mars_types::oracle::{ExecuteMsg, FeedsResponse, Report, Source, SourcesResponse};
 use tokio::time::sleep;
 
 use crate::account::Account;
 use crate::gauges;
-use crate::jobs::{Call, Job, View};
+use crate::jobs::Job;
 use crate::node::clock;
 use crate::prices::{LastReport, Quote};
 use crate::shared::{Planned, Shared};
+use crate::tick::{Call, Tick};
 
 /// How long a single run waits before the second reading that confirms a jump.
 const CONFIRMATION_DELAY: Duration = Duration::from_secs(3);
@@ -37,8 +38,8 @@ fn source_of<'a>(sources: &'a SourcesResponse, asset: &AssetUnchecked) -> Option
     entry.map(|entry| &entry.source)
 }
 
-pub async fn sources(view: View<'_>) -> Result<SourcesResponse> {
-    view.ask("oracle", &QueryMsg::Sources { start_after: None, limit: PAGE }).await
+pub async fn sources(tick: Tick<'_>) -> Result<SourcesResponse> {
+    tick.oracle().sources(None, PAGE).await
 }
 
 /// The keeper's prices beside the reports that the oracle has. All feeders share its queries.
@@ -73,23 +74,22 @@ impl Entry {
 impl Round {
     pub async fn read(shared: &Shared) -> Result<Self> {
         let quotes = shared.markets.quotes(&shared.watcher, &shared.health).await;
-        let view = shared.view().await?;
-        let sources = sources(view).await?;
+        let tick = shared.tick().await?;
+        let sources = sources(tick).await?;
         let fed = sources.sources.iter().filter(|entry| entry.source.feeders().is_some());
         let fed: Vec<AssetUnchecked> = fed.map(|entry| entry.asset.clone().into()).collect();
         let mut assets = vec![];
         for name in shared.markets.names() {
-            let id = AssetUnchecked::from(find_asset(name, &view.network.assets)?);
+            let id = AssetUnchecked::from(find_asset(name, &tick.network().assets)?);
             if is_fixed(&sources, &id) {
                 shared.health.forget_reports(name);
                 continue;
             }
-            let query = QueryMsg::Feeds { asset: id.clone() };
-            let feeds = if fed.contains(&id) { Some(view.ask("oracle", &query).await?) } else { None };
+            let feeds = if fed.contains(&id) { Some(tick.oracle().feeds(id.clone()).await?) } else { None };
             let quote = quotes.iter().find(|(of, _)| of == name).map(|(_, quote)| *quote);
             assets.push(Entry { name: name.into(), id, quote, feeds });
         }
-        Ok(Self { sources, assets, now: view.now })
+        Ok(Self { sources, assets, now: tick.now })
     }
 
     /// Whether a price needs a second round before the feeder can report it.
@@ -137,7 +137,8 @@ impl Round {
             return Ok(None);
         }
         let why = if reports.len() == 1 { "1 price".into() } else { format!("{} prices", reports.len()) };
-        Ok(Some(Call::new("oracle", &ExecuteMsg::Feed { reports }, why)?))
+        let tick = Tick::new(&shared.watcher.mars, self.now).by(feeder);
+        tick.call("oracle", &ExecuteMsg::Feed { reports }, why).map(Some)
     }
 
     /// Sends the reports that are due, for all feeders at once.

@@ -10,8 +10,8 @@ use serde_json::json;
 
 use crate::account::Account;
 use crate::jobs::guard::pools;
-use crate::jobs::{Call, View};
 use crate::shared::Shared;
+use crate::tick::Tick;
 use crate::{gauges, routes};
 
 /// The time that the guardian's signers get to renew a grant, seconds.
@@ -25,7 +25,7 @@ struct Roles {
 
 /// Says until when the account may pause the treasury, its routes and the XMS pools, as the guardian or with its
 /// grant. The inner error means that it cannot, or soon will not.
-pub async fn check(shared: &Shared, view: View<'_>, guard: &Account) -> Result<Result<String, String>> {
+pub async fn check(shared: &Shared, tick: Tick<'_>, guard: &Account) -> Result<Result<String, String>> {
     let (sender, own, metrics) = (guard.sender(), guard.address.as_ref(), &shared.watcher.metrics);
     let lost = |why| {
         metrics.set(gauges::GRANT_END, &[], 0);
@@ -36,18 +36,18 @@ pub async fn check(shared: &Shared, view: View<'_>, guard: &Account) -> Result<R
         .routes
         .first()
         .map(|route| (routes::CONTRACT, "the Hyperlane contract", json!(Switch::Out(route.domain))));
-    let pool = pools::pricing_xms(view)
+    let pool = pools::pricing_xms(tick)
         .await?
         .first()
         .map(|pool| (pools::CONTRACT, "the swap contract", json!(swap::Switch::Swap(pool.pool))));
     let mut sunset = u64::MAX;
     for (contract, name, switch) in std::iter::once(treasury).chain(route).chain(pool) {
-        let Roles { guardian } = view.ask(contract, &json!({"config": {}})).await?;
-        let guardian = guardian.filter(|known| known.address.as_str() == sender && view.now < known.sunset);
+        let Roles { guardian } = tick.ask(contract, &json!({"config": {}})).await?;
+        let guardian = guardian.filter(|known| known.address.as_str() == sender && tick.now < known.sunset);
         let Some(guardian) = guardian else { return lost(format!("{sender} is not {name}'s guardian")) };
         sunset = sunset.min(guardian.sunset);
-        let pause = Call::new(contract, &json!({"pause": {"switch": switch}}), "")?;
-        match guard.estimate(view.chain, guard.messages(view.chain, view.network, &pause).await?).await {
+        let pause = tick.by(sender).call(contract, &json!({"pause": {"switch": switch}}), "")?;
+        match guard.estimate(tick.chain(), guard.messages(tick.mars, &pause).await?).await {
             Ok(_) => {}
             // The call has reached the contract, where the switch is paused already.
             Err(Error::Rejected(refused)) if refused.refusal().is_some() => {}
@@ -62,12 +62,12 @@ pub async fn check(shared: &Shared, view: View<'_>, guard: &Account) -> Result<R
             }
         }
     }
-    let expiry = if sender == own { None } else { view.chain.grant_expiry(sender, own).await? };
+    let expiry = if sender == own { None } else { tick.chain().grant_expiry(sender, own).await? };
     let (end, cause) = match expiry {
         Some(expiry) if expiry < sunset => (expiry, "its grant expires"),
         _ => (sunset, "the guardian's term ends"),
     };
     metrics.set(gauges::GRANT_END, &[], end);
     let text = format!("may pause until {cause} at {}", utc(end));
-    Ok(if end.saturating_sub(view.now) > NOTICE { Ok(text) } else { Err(text) })
+    Ok(if end.saturating_sub(tick.now) > NOTICE { Ok(text) } else { Err(text) })
 }

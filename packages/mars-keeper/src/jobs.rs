@@ -15,23 +15,14 @@ mod settle;
 mod unwind;
 pub(crate) mod vote;
 
-use cosmwasm_std::{Addr, Decimal, Uint128, to_json_binary};
-use cw20::Cw20ExecuteMsg;
-use mars_client::chain::Chain;
-use mars_client::coins::{Coins, Lookup};
-use mars_client::contracts::debts::Debtors;
-use mars_client::contracts::delegator::{self, Delegator};
-use mars_client::network::{self, Network};
-use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_client::tx::message;
-use mars_client::{Any, Error, Result};
-use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation};
+use cosmwasm_std::{Decimal, Uint128};
+use mars_client::Result;
+use mars_client::protocol::delegator::{self, Delegator};
 use serde::Serialize;
-use serde::de::DeserializeOwned;
-use serde_json::Value;
 use strum::{Display, EnumString, IntoStaticStr, VariantArray};
 
 use crate::shared::Shared;
+use crate::tick::{Call, Tick};
 
 /// Jobs in order of priority.
 #[derive(
@@ -119,182 +110,30 @@ impl Job {
     }
 }
 
-/// One transaction.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Call {
-    pub messages: Vec<Message>,
-    /// Human-readable reason for the call.
-    pub why: String,
-    /// The caller's reward, in uusdm.
-    pub reward: Uint128,
-}
-
-impl Call {
-    /// A single message without a payment or a reward.
-    pub fn new(contract: &'static str, msg: &impl Serialize, why: impl Into<String>) -> Result<Self> {
-        Ok(Self { messages: vec![Message::new(contract, msg)?], why: why.into(), reward: Uint128::zero() })
-    }
-
-    /// Like [`Call::new`], for the contract at an address.
-    pub fn at(address: &str, msg: &impl Serialize, why: String) -> Result<Self> {
-        let messages = vec![Message::to(Target::Address(address.into()), msg)?];
-        Ok(Self { messages, why, reward: Uint128::zero() })
-    }
-
-    /// One transaction that makes all of these calls.
-    pub fn join(calls: &[Self]) -> Self {
-        Self {
-            messages: calls.iter().flat_map(|call| call.messages.clone()).collect(),
-            why: Vec::from_iter(calls.iter().map(|call| call.why.as_str())).join("; "),
-            reward: calls.iter().fold(Uint128::zero(), |sum, call| sum.saturating_add(call.reward)),
-        }
-    }
-
-    /// The oracle pays nobody, and reports should not wait for a simulation to show that.
-    pub fn lookup(&self) -> Lookup {
-        let is_for_oracle = self.messages.iter().all(|message| message.contract == Target::Name("oracle"));
-        if is_for_oracle { Lookup::Balances } else { Lookup::Payouts }
-    }
-
-    pub fn encode(&self, network: &Network, sender: &str) -> Result<Vec<Any>> {
-        self.messages.iter().map(|message| message.encode(network, sender)).collect()
-    }
-}
-
-/// A message to one of the protocol's contracts.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Message {
-    contract: Target,
-    msg: Value,
-    payment: Option<AssetAmount>,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-enum Target {
-    /// As in the network file.
-    Name(&'static str),
-    Address(String),
-}
-
-impl Message {
-    fn new(contract: &'static str, msg: &impl Serialize) -> Result<Self> {
-        Self::to(Target::Name(contract), msg)
-    }
-
-    fn to(contract: Target, msg: &impl Serialize) -> Result<Self> {
-        let msg = serde_json::to_value(msg).map_err(|error| Error::Internal(error.to_string()))?;
-        Ok(Self { contract, msg, payment: None })
-    }
-
-    /// Attaches a native coin, or sends a cw20 token with the message as its hook. The protocol's messages that
-    /// take either have the same JSON as their hooks.
-    fn paying(self, asset: &Asset, units: u128) -> Self {
-        Self { payment: Some(AssetAmount { asset: asset.clone(), amount: units.into() }), ..self }
-    }
-
-    fn encode(&self, network: &Network, sender: &str) -> Result<Any> {
-        let contract = match &self.contract {
-            Target::Name(name) => &network.contract(name)?.address,
-            Target::Address(address) => address,
-        };
-        match &self.payment {
-            None => message::execute(sender, contract, &self.msg, vec![]),
-            Some(AssetAmount { asset: Asset::Native(denom), amount }) => {
-                let coin = Coin { denom: denom.clone(), amount: amount.to_string() };
-                message::execute(sender, contract, &self.msg, vec![coin])
-            }
-            Some(AssetAmount { asset: Asset::Cw20(token), amount }) => {
-                let msg = to_json_binary(&self.msg).map_err(|error| Error::Internal(error.to_string()))?;
-                let send = Cw20ExecuteMsg::Send { contract: contract.clone(), amount: *amount, msg };
-                message::execute(sender, token.as_str(), &send, vec![])
-            }
-        }
-    }
-}
-
-/// An asset of the network file as the contracts name it.
-pub fn asset_of(asset: &network::Asset) -> Asset {
-    match AssetUnchecked::from(asset) {
-        AssetUnchecked::Native(denom) => Asset::Native(denom),
-        AssetUnchecked::Cw20(token) => Asset::Cw20(Addr::unchecked(token)),
-    }
-}
-
-/// The chain as of one block.
-#[derive(Clone, Copy)]
-pub struct View<'a> {
-    pub chain: &'a Chain,
-    pub network: &'a Network,
-    pub debtors: &'a Debtors,
-    /// Time of the block.
-    pub now: u64,
-}
-
-impl View<'_> {
-    pub fn has(&self, contract: &str) -> bool {
-        self.network.contract(contract).is_ok()
-    }
-
-    pub fn address(&self, contract: &str) -> Result<&str> {
-        Ok(&self.network.contract(contract)?.address)
-    }
-
-    pub async fn ask<T: DeserializeOwned>(&self, contract: &str, query: &impl Serialize) -> Result<T> {
-        self.chain.smart(self.address(contract)?, query).await
-    }
-
-    /// The symbol of an asset in the network file, or else its denom or address.
-    pub fn symbol(&self, asset: &Asset) -> String {
-        let known = self.network.assets.iter().find(|known| asset_of(known) == *asset);
-        known.map_or_else(|| asset.to_string(), |known| known.symbol.clone())
-    }
-
-    /// In base units, tokens and coins together.
-    pub async fn balance(&self, account: &str, asset: &Asset) -> Result<u128> {
-        Ok(Coins::of(self.network).balance(self.chain, account, &asset.clone().into()).await?.u128())
-    }
-
-    /// Reads an item of a contract's storage.
-    async fn stored<T: DeserializeOwned>(&self, contract: &str, key: &str) -> Result<T> {
-        let item = self.chain.raw(self.address(contract)?, key.as_bytes()).await?;
-        serde_json::from_slice(&item)
-            .map_err(|error| Error::Internal(format!("{key} of {contract}: {error}")))
-    }
-
-    /// The receipt of a simulation; none if the contract would reject it.
-    async fn simulate<T: DeserializeOwned>(
-        &self,
-        contract: &str,
-        query: &impl Serialize,
-    ) -> Result<Option<T>> {
-        Ok(self.ask::<Simulation<T>>(contract, query).await?.receipt)
-    }
-}
-
 impl Job {
-    /// The calls that `payer` can make now. [`Job::Feed`] has none, because each feeder makes its own. Some jobs
+    /// The calls that the sender can make now. [`Job::Feed`] has none, because each feeder makes its own. Some jobs
     /// are done only if the keeper file has a section for them.
-    pub(crate) async fn due(self, shared: &Shared, view: View<'_>, payer: &str) -> Result<Vec<Call>> {
+    pub(crate) async fn due(self, shared: &Shared, tick: Tick<'_>) -> Result<Vec<Call>> {
         match self {
             Self::Feed => Ok(vec![]),
             Self::Guard => match &shared.config.guard {
-                Some(_) => guard::due(shared, view).await,
+                Some(_) => guard::due(shared, tick).await,
                 None => Ok(vec![]),
             },
-            Self::Unwind => unwind::due(view).await,
-            Self::Settle => settle::due(view).await,
+            Self::Unwind => unwind::due(tick).await,
+            Self::Settle => settle::due(tick).await,
             // Liquidations depend on each other, so a `liquidate::Series` plans them one batch at a time.
-            Self::Liquidate => overdue::due(view).await,
-            Self::Poke => poke::due(view).await,
-            Self::Fees => fees::due(view).await,
-            Self::Allocate => allocate::due(view).await,
-            Self::Vote => vote::due(view).await,
-            Self::Reclaim => reclaim::due(view).await,
-            Self::Refund => refund::due(view).await,
-            Self::Burn => burn::due(view).await,
-            Self::Launch => launch::due(view).await,
+            Self::Liquidate => overdue::due(tick).await,
+            Self::Poke => poke::due(tick).await,
+            Self::Fees => fees::due(tick).await,
+            Self::Allocate => allocate::due(tick).await,
+            Self::Vote => vote::due(tick).await,
+            Self::Reclaim => reclaim::due(tick).await,
+            Self::Refund => refund::due(tick).await,
+            Self::Burn => burn::due(tick).await,
+            Self::Launch => launch::due(tick).await,
             Self::Peg => match &shared.peg {
-                Some(limits) => peg::due(view, payer, limits).await,
+                Some(limits) => peg::due(tick, tick.sender, limits).await,
                 None => Ok(vec![]),
             },
         }
@@ -316,12 +155,12 @@ fn combine(parts: impl IntoIterator<Item = Result<Vec<Call>>>) -> Result<Vec<Cal
 
 /// Joins the calls for all delegators. If the search for new ones fails, those of the network file are still served.
 async fn for_each_delegator(
-    view: View<'_>,
+    tick: Tick<'_>,
     due: impl AsyncFn(&Delegator) -> Result<Vec<Call>>,
 ) -> Result<Vec<Call>> {
-    let (delegators, mut parts) = match delegator::all(view.chain, view.network).await {
+    let (delegators, mut parts) = match delegator::all(tick.mars).await {
         Ok(all) => (all, vec![]),
-        Err(error) => (delegator::listed(view.network), vec![Err(error)]),
+        Err(error) => (delegator::listed(tick.network()), vec![Err(error)]),
     };
     for delegator in &delegators {
         parts.push(due(delegator).await);
@@ -338,12 +177,14 @@ pub fn is_worth(reward: Uint128, fee: Decimal, fee_coin_usd: Decimal) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use mars_client::Error;
+
     use super::*;
 
     #[test]
     fn a_part_that_fails_does_not_hold_up_the_others() {
         let failed = || Err(Error::NotFound("no client".into()));
-        let call = Call::new("treasury", &"pause", "why").unwrap();
+        let call = Call::new(vec![], "why");
         assert_eq!(combine([failed(), Ok(vec![call.clone()])]).unwrap(), [call]);
         assert!(matches!(combine([failed(), Ok(vec![])]), Err(Error::NotFound(_))));
         assert_eq!(combine([Ok(vec![])]).unwrap(), []);

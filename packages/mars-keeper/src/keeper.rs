@@ -59,7 +59,7 @@ impl Keeper {
         let account = |name: &str| {
             let found = keys.get(name).cloned();
             let (key, lock) = found.ok_or_else(|| Error::Config(format!("the key {name} was not opened")))?;
-            let Network { bech32_prefix, chain_id, .. } = &shared.watcher.network;
+            let Network { bech32_prefix, chain_id, .. } = shared.watcher.mars.network();
             Account::new(key, lock, bech32_prefix, chain_id, shared.gas_prices()?)
         };
         let payer = account(&shared.config.chain.key)?;
@@ -146,7 +146,7 @@ impl Keeper {
     /// of them are logged, and the first error is returned.
     pub async fn once(&mut self, jobs: &[Job]) -> Result<Vec<Planned>> {
         let Self { shared, payer, feeders, guardian } = self;
-        shared.view().await?;
+        shared.tick().await?;
         shared.guard.take();
         shared.markets.forget().await;
         let mut results: Vec<_> =
@@ -178,20 +178,20 @@ impl Keeper {
     pub async fn plan(&mut self) -> Result<Vec<Planned>> {
         let Self { shared, payer, feeders, guardian } = self;
         let mut results = if guardian.is_some() { audit_routes(shared).await } else { vec![] };
-        let view = shared.view().await?;
+        let tick = shared.tick().await?;
         shared.guard.take();
         shared.markets.forget().await;
         if !feeders.is_empty() {
             let round = feed::confirmed_round(shared, feeders).await?;
             for feeder in feeders {
                 let Some(call) = round.due(shared, feeder.address.as_ref())? else { continue };
-                let planned = Run::new(shared, feeder, Job::Feed, Mode::Plan).only(view, &call).await;
+                let planned = Run::new(shared, feeder, Job::Feed, Mode::Plan).only(tick, &call).await;
                 results.extend(planned.into_iter().map(|planned| (Job::Feed, planned)));
             }
         }
         for &job in Job::VARIANTS {
             let account = guardian.as_mut().filter(|_| job == Job::Guard).unwrap_or(payer);
-            let planned = Run::new(shared, account, job, Mode::Plan).all(view).await;
+            let planned = Run::new(shared, account, job, Mode::Plan).all(tick).await;
             results.extend(planned.into_iter().flatten().map(|planned| (job, planned)));
         }
         conclude(shared, results)
@@ -253,8 +253,8 @@ async fn repeat(shared: &Shared, account: &mut Account, jobs: &[Job]) {
         ticks.tick().await;
         for job in jobs {
             // The watcher raises one alert for a missing node, instead of one per job.
-            let Ok(view) = shared.view().await else { break };
-            if let Some(results) = Run::new(shared, account, *job, Mode::InTurn(&mut turns)).all(view).await {
+            let Ok(tick) = shared.tick().await else { break };
+            if let Some(results) = Run::new(shared, account, *job, Mode::InTurn(&mut turns)).all(tick).await {
                 record(shared, *job, &results);
             }
         }
@@ -263,31 +263,31 @@ async fn repeat(shared: &Shared, account: &mut Account, jobs: &[Job]) {
 
 /// Checks the balances of the keys, the guard's right to pause, and that it knows every route.
 async fn check_keys(shared: &Shared, accounts: &[Account], guard: Option<&Account>) -> Option<Vec<Alert>> {
-    let view = shared.view().await.ok()?;
+    let tick = shared.tick().await.ok()?;
     let mut alerts = vec![];
     for account in accounts {
         let address: &str = account.address.as_ref();
         alerts.extend(
             account
-                .check_record(view.now)
+                .check_record(tick.now)
                 .err()
                 .map(|error| Alert::new("spending", address, error.to_string())),
         );
         alerts.extend(or_unanswered(address, check_balance(shared, address).await));
     }
     if let Some(guard) = guard {
-        let found = grant::check(shared, view, guard).await.map(|verdict| {
+        let found = grant::check(shared, tick, guard).await.map(|verdict| {
             verdict.err().map(|why| Alert::new("grant", guard.address.as_ref(), why)).into_iter().collect()
         });
         alerts.extend(or_unanswered("grant", found));
-        alerts.extend(or_unanswered("routes", routes::unwatched(view, &shared.routes).await));
+        alerts.extend(or_unanswered("routes", routes::unwatched(tick, &shared.routes).await));
     }
     Some(alerts)
 }
 
 async fn check_balance(shared: &Shared, address: &str) -> Result<Vec<Alert>> {
     let denom = &shared.config.chain.max_gas_price.denom;
-    let balance = shared.watcher.chain.balance(address, denom).await?.amount;
+    let balance = shared.watcher.mars.chain().balance(address, denom).await?.amount;
     shared.watcher.metrics.set(gauges::BALANCE, &[address], &balance);
     let min = shared.max_daily_spend.u128().saturating_mul(MIN_DAYS);
     let is_low = balance.parse().is_ok_and(|balance: u128| balance < min);

@@ -32,6 +32,7 @@ mod shared;
 mod source;
 mod spending;
 pub mod spikes;
+mod tick;
 mod turns;
 mod watch;
 mod watcher;

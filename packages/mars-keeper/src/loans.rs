@@ -3,16 +3,12 @@
 use std::cmp::Reverse;
 
 use cosmwasm_std::Uint128;
-use mars_client::Result;
-use mars_client::chain::Chain;
-use mars_client::contracts::debts::Debtors;
-use mars_client::contracts::list;
-use mars_client::network::Network;
-use mars_types::fixed_income::{CollateralEntry, CollateralResponse, LoanResponse, Params, QueryMsg};
-use mars_types::oracle::{ActionKind, InspectResponse, QueryMsg as OracleQuery};
+use mars_client::{Mars, Result};
+use mars_types::fixed_income::{CollateralEntry, LoanResponse, Params};
+use mars_types::oracle::ActionKind;
 use mars_types::{Asset, Bps, Price};
 
-use crate::jobs::View;
+use crate::tick::Tick;
 
 pub const CONTRACT: &str = "fixed-income";
 
@@ -66,38 +62,38 @@ impl Troubled {
 }
 
 /// The loans that are late or undercollateralized at the time `now`, with their maturities.
-pub async fn liquidatable(chain: &Chain, network: &Network, now: u64) -> Result<Vec<(u64, LoanResponse)>> {
-    let found = troubled(View { chain, network, debtors: &Debtors::default(), now }).await?;
+pub async fn liquidatable(mars: &Mars, now: u64) -> Result<Vec<(u64, LoanResponse)>> {
+    let found = troubled(Tick::new(mars, now)).await?;
     Ok(found.into_iter().map(|troubled| (troubled.date, troubled.loan)).collect())
 }
 
 /// Those on which lenders could lose most come first.
-pub async fn troubled(view: View<'_>) -> Result<Vec<Troubled>> {
-    let prices = prices(view).await?;
+pub async fn troubled(tick: Tick<'_>) -> Result<Vec<Troubled>> {
+    let prices = prices(tick).await?;
     if prices.is_empty() {
         return Ok(vec![]);
     }
     let mut found: Vec<_> =
-        debts(view).await?.iter().filter_map(|debt| debt.troubled(&prices, view.now)).collect();
+        debts(tick).await?.iter().filter_map(|debt| debt.troubled(&prices, tick.now)).collect();
     found.sort_by_key(Troubled::rank);
     Ok(found)
 }
 
 /// Reads every loan that has debt.
-pub async fn debts(view: View<'_>) -> Result<Vec<Debt>> {
-    let (contract, mut found) = (view.address(CONTRACT)?, vec![]);
-    for date in list::dates(view.chain, contract).await?.dates.iter().filter(|date| !date.debt.is_zero()) {
-        let loans = view.debtors.loans(view.chain, contract, date.date).await?;
+pub async fn debts(tick: Tick<'_>) -> Result<Vec<Debt>> {
+    let (contract, mut found) = (tick.contract(CONTRACT)?, vec![]);
+    for date in tick.loans().maturities().await?.dates.iter().filter(|date| !date.debt.is_zero()) {
+        let loans = tick.loans().with_debt(date.date).await?;
         found.extend(loans.into_iter().map(|loan| Debt { date: date.date, terms: date.terms, loan }));
     }
     Ok(found)
 }
 
 /// The prices of the assets that secure any debt.
-pub async fn prices(view: View<'_>) -> Result<Vec<Priced>> {
+pub async fn prices(tick: Tick<'_>) -> Result<Vec<Priced>> {
     let mut prices = vec![];
-    for entry in collateral_in_use(view).await? {
-        prices.push(Priced::query(view, entry).await?);
+    for entry in tick.loans().collateral_in_use().await? {
+        prices.push(Priced::query(tick, entry).await?);
     }
     Ok(prices)
 }
@@ -112,9 +108,8 @@ pub struct Priced {
 }
 
 impl Priced {
-    async fn query(view: View<'_>, entry: CollateralEntry) -> Result<Self> {
-        let query = OracleQuery::Inspect { asset: entry.asset.clone().into() };
-        let found: InspectResponse = view.ask("oracle", &query).await?;
+    async fn query(tick: Tick<'_>, entry: CollateralEntry) -> Result<Self> {
+        let found = tick.oracle().inspect(entry.asset.clone().into()).await?;
         let usable =
             found.verdicts.iter().any(|it| it.action == ActionKind::Liquidate && it.refusal.is_none());
         let high18 = |price: Option<Price>| price.filter(|_| usable).map(|price| price.band.high18());
@@ -156,16 +151,8 @@ impl Priced {
 }
 
 /// The assets that are the collateral of any debt.
-pub async fn securing_debt(view: View<'_>) -> Result<Vec<Asset>> {
-    Ok(collateral_in_use(view).await?.into_iter().map(|it| it.asset).collect())
-}
-
-async fn collateral_in_use(view: View<'_>) -> Result<Vec<CollateralEntry>> {
-    if !view.has(CONTRACT) {
-        return Ok(vec![]);
-    }
-    let listed: CollateralResponse = view.ask(CONTRACT, &QueryMsg::Collateral {}).await?;
-    Ok(listed.collateral.into_iter().filter(|it| !it.debt.is_zero()).collect())
+pub async fn securing_debt(tick: Tick<'_>) -> Result<Vec<Asset>> {
+    Ok(tick.loans().collateral_in_use().await?.into_iter().map(|it| it.asset).collect())
 }
 
 #[cfg(test)]

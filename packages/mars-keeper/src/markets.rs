@@ -5,19 +5,17 @@ use std::time::Duration;
 
 use cosmwasm_std::Decimal;
 use futures_util::future::{join, join_all};
-use mars_client::chain::Chain;
-use mars_client::network::Network;
 use mars_client::network::amount::find_asset;
-use mars_client::{Error, Result};
+use mars_client::{Error, Mars, Result};
 use mars_types::Asset;
 use tokio::time::Instant;
 
 use crate::config::{AssetConfig, Sources};
 use crate::health::Health;
-use crate::jobs::asset_of;
 use crate::node::clock;
 use crate::prices::{MOVE, Quote, agreed, ceiling, is_beyond};
 use crate::source::{Clients, Reader, Reading, share_quota};
+use crate::tick::asset_of;
 use crate::watcher::Watcher;
 
 pub struct Markets {
@@ -53,14 +51,16 @@ pub struct OwnPrice {
 }
 
 impl Markets {
-    pub fn new(file: &Sources, network: &Network, chain: &Chain) -> Result<Self> {
+    pub fn new(file: &Sources, mars: &Mars) -> Result<Self> {
         for AssetConfig { name, .. } in &file.assets {
-            find_asset(name, &network.assets)
+            find_asset(name, &mars.network().assets)
                 .map_err(|error| Error::Config(format!("keeper file: [[asset]]: {error}")))?;
         }
         let mut duplicates = vec![];
         // An asset has several names, like BTC and sats.
-        let id = |name: &String| find_asset(name, &network.assets).map_or(name, |asset| &asset.base).clone();
+        let id = |name: &String| {
+            find_asset(name, &mars.network().assets).map_or(name, |asset| &asset.base).clone()
+        };
         let mut open = |configs: &[AssetConfig]| {
             let mut markets: Vec<Market> = vec![];
             for config in configs {
@@ -74,8 +74,7 @@ impl Markets {
         };
         let (mut assets, mut currencies) = (open(&file.assets)?, open(&file.quotes)?);
         share_quota(assets.iter_mut().chain(&mut currencies).flat_map(|market| &mut market.readers));
-        let clients = Clients::new(chain.clone(), network.clone())
-            .map_err(|error| Error::Internal(error.to_string()))?;
+        let clients = Clients::new(mars.clone()).map_err(|error| Error::Internal(error.to_string()))?;
         Ok(Self { clients, assets, currencies, duplicates })
     }
 
@@ -122,7 +121,7 @@ impl Markets {
     pub async fn prices(&self, watcher: &Watcher, health: &Health) -> Result<Vec<OwnPrice>> {
         let own = |sample: &Sample<'_>| {
             Ok(OwnPrice {
-                asset: asset_of(find_asset(&sample.market.name, &watcher.network.assets)?),
+                asset: asset_of(find_asset(&sample.market.name, &watcher.mars.network().assets)?),
                 agreed: sample.quote().map(|quote| quote.price),
                 ceiling: ceiling(&sample.prices(), sample.market.min_sources),
             })
@@ -253,8 +252,8 @@ mod tests {
         let config = serde_json::from_value(json!({"asset": assets, "quote": quotes})).unwrap();
         let btc = mars_client::network::Asset::native("sats", "BTC", 8);
         let network = json!({"chain_id": "c", "bech32_prefix": "mars", "assets": [btc]});
-        let chain = Chain::new("http://127.0.0.1:1").unwrap();
-        Markets::new(&config, &serde_json::from_value(network).unwrap(), &chain).unwrap()
+        let chain = mars_client::chain::Chain::new("http://127.0.0.1:1").unwrap();
+        Markets::new(&config, &Mars::new(chain, serde_json::from_value(network).unwrap())).unwrap()
     }
 
     fn market(name: &str, sources: &[Value]) -> Value {

@@ -1,12 +1,9 @@
 //! The average prices of the pool that the oracle uses for an asset.
 
 use cosmwasm_std::Decimal;
-use mars_client::Result;
-use mars_client::chain::Chain;
-use mars_client::network::Network;
+use mars_client::{Mars, Result};
 use mars_types::Asset;
-use mars_types::oracle::{self, InspectResponse};
-use mars_types::swap::{self, ObserveResponse};
+use mars_types::oracle::InspectResponse;
 
 /// Half an hour and a day, in seconds.
 const WINDOWS: [u64; 2] = [1_800, 86_400];
@@ -18,21 +15,19 @@ pub struct Averages {
 }
 
 /// None if the oracle has no pool for the asset. Unlike the oracle's `market`, this does not need the asset's feeders.
-pub async fn averages(chain: &Chain, network: &Network, asset: &Asset) -> Result<Option<Averages>> {
-    let path = inspect(chain, network, asset).await?.path;
+pub async fn averages(mars: &Mars, asset: &Asset) -> Result<Option<Averages>> {
+    let path = inspect(mars, asset).await?.path;
     let Some(pool) = path.iter().filter(|leg| leg.asset == *asset).find_map(|leg| leg.pool) else {
         return Ok(None);
     };
-    let query = swap::QueryMsg::Observe { pools: vec![pool], windows: WINDOWS.into() };
-    let observed: ObserveResponse = chain.smart(&network.contract("swap")?.address, &query).await?;
+    let observed = mars.swap().observe(vec![pool], WINDOWS.into()).await?;
     let Some(price) = observed.pools.first().and_then(|pool| pool.prices.first()) else { return Ok(None) };
-    let quote = inspect(chain, network, &price.quote).await?.price;
+    let quote = inspect(mars, &price.quote).await?.price;
     let (Some(quote), [half_hour, day]) = (quote, price.twaps.as_slice()) else { return Ok(None) };
     let [half_hour, day] = [half_hour, day].map(|average| average.low.saturating_mul(quote.median));
     Ok(Some(Averages { half_hour, day }))
 }
 
-async fn inspect(chain: &Chain, network: &Network, asset: &Asset) -> Result<InspectResponse> {
-    let query = oracle::QueryMsg::Inspect { asset: asset.clone().into() };
-    chain.smart(&network.contract("oracle")?.address, &query).await
+async fn inspect(mars: &Mars, asset: &Asset) -> Result<InspectResponse> {
+    mars.oracle().inspect(asset.clone().into()).await
 }

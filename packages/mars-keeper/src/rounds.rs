@@ -9,9 +9,10 @@ use mars_types::RefusalCode;
 
 use crate::account::Account;
 use crate::config::Config;
+use crate::jobs::Job;
 use crate::jobs::liquidate::{Batch, Series, Step};
-use crate::jobs::{Call, Job, View};
 use crate::shared::{Planned, Shared};
+use crate::tick::{Call, Tick};
 use crate::turns::Turns;
 
 /// Calls or loans in a transaction of at most 3 million gas, which fits into an urgent payer's share of a block.
@@ -51,13 +52,13 @@ impl<'a> Run<'a> {
     }
 
     /// Does what is due, and returns the result of each call. None while other keepers have their turn.
-    pub async fn all(mut self, view: View<'a>) -> Option<Vec<Result<Planned>>> {
+    pub async fn all(mut self, tick: Tick<'a>) -> Option<Vec<Result<Planned>>> {
         if let Some(max_usdm) = self.shared.max_usdm.filter(|_| self.job == Job::Liquidate)
-            && let Err(error) = self.liquidate(view, max_usdm).await
+            && let Err(error) = self.liquidate(tick, max_usdm).await
         {
             self.report(Err(error));
         }
-        match self.rounds(view).await {
+        match self.rounds(tick).await {
             _ if self.is_waiting => return None,
             Ok(()) => {
                 if let Mode::InTurn(turns) = &mut self.mode {
@@ -70,16 +71,16 @@ impl<'a> Run<'a> {
     }
 
     /// Makes a call that the job does not find by itself.
-    pub async fn only(mut self, view: View<'a>, call: &Call) -> Vec<Result<Planned>> {
-        self.make(view, std::slice::from_ref(call)).await;
+    pub async fn only(mut self, tick: Tick<'a>, call: &Call) -> Vec<Result<Planned>> {
+        self.make(tick, std::slice::from_ref(call)).await;
         self.results
     }
 
     /// Liquidates batch after batch. Returns the error that ends the series early.
-    async fn liquidate(&mut self, view: View<'a>, max_usdm: Uint128) -> Result<()> {
+    async fn liquidate(&mut self, tick: Tick<'a>, max_usdm: Uint128) -> Result<()> {
         let (shared, fee_denom) = (self.shared, &self.shared.config.chain.max_gas_price.denom);
         let (account, pace) = (self.account.address.as_ref(), shared.pace.get());
-        let Some(mut series) = Series::read(view, account, max_usdm, fee_denom, pace).await? else {
+        let Some(mut series) = Series::read(tick, account, max_usdm, fee_denom, pace).await? else {
             return Ok(());
         };
         let result = self.batches(&mut series).await;
@@ -90,9 +91,9 @@ impl<'a> Run<'a> {
     async fn batches(&mut self, series: &mut Series) -> Result<()> {
         let shared = self.shared;
         loop {
-            let view = shared.view().await?;
-            let max_loans = self.max_batch(view).await;
-            let step = series.next(view, max_loans).await;
+            let tick = shared.tick().await?;
+            let max_loans = self.max_batch(tick).await;
+            let step = series.next(tick.by(self.account.sender()), max_loans).await;
             for failure in series.failures.drain(..) {
                 // A transaction that was sent has been counted.
                 if matches!(failure, Error::Rejected(_)) {
@@ -101,12 +102,12 @@ impl<'a> Run<'a> {
                 self.report(Err(failure));
             }
             let batch = match step? {
-                Step::Batch(batch) if self.has_turn(view) => batch,
+                Step::Batch(batch) if self.has_turn(tick) => batch,
                 Step::Skip => continue,
                 Step::Batch(_) | Step::End => return Ok(()),
             };
-            let batches = series.spread(view, batch, max_loans).await;
-            let outcomes = self.attempt_all(view, batches.iter().map(|batch| &batch.call).collect()).await;
+            let batches = series.spread(tick, batch, max_loans).await;
+            let outcomes = self.attempt_all(tick, batches.iter().map(|batch| &batch.call).collect()).await;
             // Every outcome counts, even after one that ends the series.
             let ends: Vec<_> =
                 batches.iter().zip(outcomes).map(|(batch, it)| self.settle(series, batch, it)).collect();
@@ -137,26 +138,26 @@ impl<'a> Run<'a> {
 
     /// Makes the calls that are due, and again while some succeed. A rejection is a failure only if its call is still
     /// due afterwards: otherwise someone else was faster. Returns an error if the job cannot find its calls.
-    async fn rounds(&mut self, mut view: View<'a>) -> Result<()> {
+    async fn rounds(&mut self, mut tick: Tick<'a>) -> Result<()> {
         let (shared, job) = (self.shared, self.job);
         if job == Job::Liquidate {
             // The series may have taken minutes.
-            view = shared.view().await?;
+            tick = shared.tick().await?;
         }
-        let mut calls = job.due(shared, view, self.account.address.as_ref()).await?;
-        if calls.is_empty() || !self.has_turn(view) {
+        let mut calls = job.due(shared, tick.by(self.account.sender())).await?;
+        if calls.is_empty() || !self.has_turn(tick) {
             return Ok(());
         }
         for _ in 0..job.max_rounds() {
             let before = self.results.len();
-            let rejected = self.make(view, &calls).await;
+            let rejected = self.make(tick, &calls).await;
             let has_progressed = self.results.iter().skip(before).flatten().any(|done| done.txhash.is_some());
             if !has_progressed && rejected.is_empty() {
                 break;
             }
             // Also after the last round: a job reports a failed part only when its other parts have nothing to do.
-            view = shared.view().await?;
-            calls = job.due(shared, view, self.account.address.as_ref()).await?;
+            tick = shared.tick().await?;
+            calls = job.due(shared, tick.by(self.account.sender())).await?;
             for (call, refused) in rejected {
                 if calls.iter().any(|other| other.messages == call.messages || other.why == call.why) {
                     shared.watcher.metrics.call(job, "failed");
@@ -172,24 +173,24 @@ impl<'a> Run<'a> {
 
     /// Returns the calls that the chain would reject, except those that wait for a pause to end. Calls that fail
     /// together are made one by one.
-    async fn make(&mut self, view: View<'_>, calls: &[Call]) -> Vec<(Call, Refused)> {
+    async fn make(&mut self, tick: Tick<'_>, calls: &[Call]) -> Vec<(Call, Refused)> {
         let mut rejected = vec![];
         let mut rest = calls;
         while !rest.is_empty() {
             let mut size = self.job.calls_per_transaction().min(rest.len());
             if size > URGENT_BATCH {
-                size = size.min(self.max_batch(view).await);
+                size = size.min(self.max_batch(tick).await);
             }
             let group;
             (group, rest) = rest.split_at(size);
             if group.len() > 1
-                && let Outcome::Done(done) = self.attempt(view, &Call::join(group)).await
+                && let Outcome::Done(done) = self.attempt(tick, &Call::join(group)).await
             {
                 self.report(Ok(done));
                 continue;
             }
             for call in group {
-                match self.attempt(view, call).await {
+                match self.attempt(tick, call).await {
                     Outcome::Done(done) => self.report(Ok(done)),
                     Outcome::NotWorthItsFee => {}
                     Outcome::Refused(refused) => {
@@ -205,10 +206,10 @@ impl<'a> Run<'a> {
     }
 
     /// Sends each call in a transaction of its own, without waiting for the others' blocks.
-    async fn attempt_all(&mut self, view: View<'_>, calls: Vec<&Call>) -> Vec<Outcome> {
+    async fn attempt_all(&mut self, tick: Tick<'_>, calls: Vec<&Call>) -> Vec<Outcome> {
         let mut accounts = vec![self.account.clone(); calls.len()];
         let attempts =
-            accounts.iter_mut().zip(calls).map(|(account, call)| self.attempt_as(account, view, call));
+            accounts.iter_mut().zip(calls).map(|(account, call)| self.attempt_as(account, tick, call));
         let outcomes = join_all(attempts).await;
         // It remembers a raised gas price.
         if let Some(account) = accounts.pop() {
@@ -217,16 +218,16 @@ impl<'a> Run<'a> {
         outcomes
     }
 
-    async fn attempt(&mut self, view: View<'_>, call: &Call) -> Outcome {
+    async fn attempt(&mut self, tick: Tick<'_>, call: &Call) -> Outcome {
         let mut account = self.account.clone();
-        let outcome = self.attempt_as(&mut account, view, call).await;
+        let outcome = self.attempt_as(&mut account, tick, call).await;
         *self.account = account;
         outcome
     }
 
-    async fn attempt_as(&self, account: &mut Account, view: View<'_>, call: &Call) -> Outcome {
+    async fn attempt_as(&self, account: &mut Account, tick: Tick<'_>, call: &Call) -> Outcome {
         let (shared, job) = (self.shared, self.job);
-        let estimate = match shared.estimate(account, call, view.now).await {
+        let estimate = match shared.estimate(account, call, tick.now).await {
             Ok(estimate) => estimate,
             Err(Error::Rejected(refused)) => {
                 shared.watcher.log(&format!("{job}: {}: the chain would reject it: {refused}", call.why));
@@ -241,7 +242,7 @@ impl<'a> Run<'a> {
         if matches!(self.mode, Mode::Plan) {
             return Outcome::Done(Planned { job, why, fee, reward, txhash: None });
         }
-        let sent = shared.send_estimated(account, job, call, estimate, view.now).await;
+        let sent = shared.send_estimated(account, job, call, estimate, tick.now).await;
         if matches!(sent, Err(Error::NotIncluded { .. })) {
             self.has_expired.set(true);
         }
@@ -251,13 +252,13 @@ impl<'a> Run<'a> {
     /// A key's transactions execute in order, so a batch that waits for room would hold up its other jobs. A small one
     /// fits into what a crowded block has left. Reports and pauses must not wait even for a higher bid.
     /// Sudden congestion can still hold up those jobs until one large batch has expired.
-    async fn max_batch(&self, view: View<'_>) -> usize {
+    async fn max_batch(&self, tick: Tick<'_>) -> usize {
         let Config { chain, feed, guard, .. } = &self.shared.config;
         let mut urgent = feed.iter().flat_map(|feed| &feed.keys).chain(guard.iter().map(|guard| &guard.key));
         let is_urgent = urgent.any(|key| *key == chain.key);
         let is_crowded = async || -> Result<bool> {
             let [listed, max] = self.shared.gas_prices()?;
-            let quote = view.chain.quoted_gas_price(&listed.denom).await?;
+            let quote = tick.chain().quoted_gas_price(&listed.denom).await?;
             Ok(quote.is_some_and(|quote| quote > max.amount || (is_urgent && quote > listed.amount)))
         };
         if self.has_expired.get() || is_crowded().await.unwrap_or(true) {
@@ -267,10 +268,10 @@ impl<'a> Run<'a> {
     }
 
     /// For a job that has a call to make.
-    fn has_turn(&mut self, view: View<'_>) -> bool {
+    fn has_turn(&mut self, tick: Tick<'_>) -> bool {
         if let Mode::InTurn(turns) = &mut self.mode {
             let wait = self.shared.config.chain.wait.as_secs();
-            self.is_waiting |= !turns.is_mine(self.job, self.account.address.as_ref(), wait, view.now);
+            self.is_waiting |= !turns.is_mine(self.job, self.account.address.as_ref(), wait, tick.now);
         }
         !self.is_waiting
     }
@@ -285,8 +286,8 @@ impl<'a> Run<'a> {
 
 /// Does a job without waiting for other keepers.
 pub async fn once(shared: &Shared, account: &mut Account, job: Job) -> Vec<Result<Planned>> {
-    match shared.view().await {
-        Ok(view) => Run::new(shared, account, job, Mode::Once).all(view).await.unwrap_or_default(),
+    match shared.tick().await {
+        Ok(tick) => Run::new(shared, account, job, Mode::Once).all(tick).await.unwrap_or_default(),
         Err(error) => vec![Err(error)],
     }
 }

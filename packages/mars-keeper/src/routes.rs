@@ -20,7 +20,7 @@ use std::time::Duration;
 use cosmwasm_std::HexBinary;
 use mars_client::interchain::hyperlane::address::EVM_BYTES;
 use mars_client::{Error, Result};
-use mars_types::hyperlane::{ConfigResponse, QueryMsg, RouteResponse, RouteTerms, RoutesResponse};
+use mars_types::hyperlane::{RouteResponse, RouteTerms, RoutesResponse};
 use tokio::time::timeout;
 
 use self::audit::{Audit, Claims, Verdict};
@@ -33,10 +33,10 @@ use self::standing::{Limits, Standing};
 use crate::alerts::Alert;
 use crate::config::RouteConfig;
 use crate::gauges;
-use crate::jobs::View;
 use crate::metrics::Metrics;
 use crate::node::clock;
 use crate::shared::usdm;
+use crate::tick::Tick;
 use crate::watcher::{Watcher, ticks};
 use crate::web::Web;
 
@@ -69,7 +69,8 @@ enum Remote<'a> {
 }
 
 impl Route {
-    pub fn new(config: &RouteConfig, Watcher { network, .. }: &Watcher) -> Result<Self> {
+    pub fn new(config: &RouteConfig, watcher: &Watcher) -> Result<Self> {
+        let network = watcher.mars.network();
         let RouteConfig { domain, interval, lookback, .. } = *config;
         let wrong = |why: String| Error::Config(format!("keeper file: route {domain}: {why}"));
         network.contract(CONTRACT).map_err(|error| wrong(error.to_string()))?;
@@ -136,8 +137,8 @@ impl Route {
 
     /// Checks that the node serves enough logs at once. A verdict does not show that, because it needs only the supply.
     pub async fn check_logs(&self, watcher: &Watcher) -> Result<(), RouteError> {
-        let view = watcher.view().await?;
-        match self.token(view, &Snapshot::take(view, self.domain).await?.route.terms).await? {
+        let tick = watcher.tick().await?;
+        match self.token(tick, &Snapshot::take(tick, self.domain).await?.route.terms).await? {
             Remote::Evm(token) => token.check_logs().await,
             Remote::Solana(_) => Ok(()),
         }
@@ -160,14 +161,14 @@ impl Route {
         watcher: &Watcher,
         progress: &mut Option<Progress<'a>>,
     ) -> Result<Option<Verdict>, RouteError> {
-        let view = watcher.view().await?;
-        let snapshot = async || Snapshot::take(view, self.domain).await;
+        let tick = watcher.tick().await?;
+        let snapshot = async || Snapshot::take(tick, self.domain).await;
         let terms = snapshot().await?.route.terms;
         progress.take_if(|progress| progress.router != terms.router);
         let Progress { token, audit, .. } = match progress {
             Some(progress) => progress,
             None => progress.insert(Progress {
-                token: self.token(view, &terms).await?,
+                token: self.token(tick, &terms).await?,
                 router: terms.router,
                 audit: Audit::new(self.lookback.as_secs(), self.limits.max_surplus),
             }),
@@ -182,11 +183,11 @@ impl Route {
         }
     }
 
-    async fn token(&self, view: View<'_>, terms: &RouteTerms) -> Result<Remote<'_>, RouteError> {
+    async fn token(&self, tick: Tick<'_>, terms: &RouteTerms) -> Result<Remote<'_>, RouteError> {
         if terms.address_bytes != EVM_BYTES {
             return SolanaToken::find(&self.node, terms).await.map(Remote::Solana);
         }
-        let home: ConfigResponse = view.ask(CONTRACT, &QueryMsg::Config {}).await?;
+        let home = tick.hyperlane().config().await?;
         EvmToken::find(&self.node, terms, home.domain).await.map(Remote::Evm)
     }
 
@@ -205,11 +206,11 @@ impl Route {
 }
 
 /// An alert for each route that has been used, but is not in the keeper file.
-pub async fn unwatched(view: View<'_>, watched: &[Route]) -> Result<Vec<Alert>> {
-    if !view.has(CONTRACT) {
+pub async fn unwatched(tick: Tick<'_>, watched: &[Route]) -> Result<Vec<Alert>> {
+    if !tick.has(CONTRACT) {
         return Ok(vec![]);
     }
-    let RoutesResponse { mut routes, .. } = view.ask(CONTRACT, &QueryMsg::Routes {}).await?;
+    let RoutesResponse { mut routes, .. } = tick.hyperlane().routes().await?;
     routes.retain(|route| !route.sent.is_zero() && watched.iter().all(|it| it.domain != route.terms.domain));
     let alert = |RouteResponse { terms, .. }| {
         let text = format!("the guard cannot check {}: the file has no such [[route]]", terms.name);

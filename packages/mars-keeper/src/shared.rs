@@ -14,10 +14,11 @@ use crate::config::Config;
 use crate::guard::Guard;
 use crate::health::Health;
 use crate::jobs::liquidate::Pace;
-use crate::jobs::{Call, Job, View, is_worth, peg};
+use crate::jobs::{Job, is_worth, peg};
 use crate::markets::Markets;
 use crate::node::BlockClock;
 use crate::routes::Route;
+use crate::tick::{Call, Tick};
 use crate::watcher::Watcher;
 
 pub struct Shared {
@@ -78,7 +79,7 @@ impl Shared {
         let (max_daily_spend, fee_decimals) = (spend.value, spend.asset.decimals());
         let (chain, outputs) = (&config.chain, config.watch.clone());
         let watcher = Watcher::new(network, &chain.nodes, chain.max_block_age, outputs, log)?;
-        let markets = Markets::new(&config.sources(), &watcher.network, &watcher.chain)?;
+        let markets = Markets::new(&config.sources(), &watcher.mars)?;
         let routes = config.routes.iter().map(|route| Route::new(route, &watcher)).collect::<Result<_>>()?;
         Ok(Self {
             config,
@@ -99,22 +100,27 @@ impl Shared {
     /// The usual gas price of the network, and the maximum of the operator.
     pub fn gas_prices(&self) -> Result<[GasPrice; 2]> {
         let denom = &self.config.chain.max_gas_price.denom;
-        let token =
-            self.watcher.network.fees.fee_tokens.iter().find(|token| token.denom == *denom).ok_or_else(
-                || {
-                    Error::Config(format!(
-                        "max_gas_price is in {denom}, which is not among the network's fees.fee_tokens"
-                    ))
-                },
-            )?;
+        let token = self
+            .watcher
+            .mars
+            .network()
+            .fees
+            .fee_tokens
+            .iter()
+            .find(|token| token.denom == *denom)
+            .ok_or_else(|| {
+                Error::Config(format!(
+                    "max_gas_price is in {denom}, which is not among the network's fees.fee_tokens"
+                ))
+            })?;
         Ok([token.gas_price()?, self.config.chain.max_gas_price.clone()])
     }
 
-    /// See [`Watcher::view`].
-    pub async fn view(&self) -> Result<View<'_>> {
-        let view = self.watcher.view().await?;
-        self.clock.lock().unwrap_or_else(PoisonError::into_inner).update(view.now);
-        Ok(view)
+    /// See [`Watcher::tick`].
+    pub async fn tick(&self) -> Result<Tick<'_>> {
+        let tick = self.watcher.tick().await?;
+        self.clock.lock().unwrap_or_else(PoisonError::into_inner).update(tick.now);
+        Ok(tick)
     }
 
     /// The time of the chain now, which is later than that of its last block.
@@ -124,9 +130,9 @@ impl Shared {
 
     /// Simulates a call.
     pub async fn estimate(&self, account: &mut Account, call: &Call, now: u64) -> Result<Estimate> {
-        let Watcher { chain, network, .. } = &self.watcher;
+        let mars = &self.watcher.mars;
         account.expire_bid(now);
-        account.estimate(chain, account.messages(chain, network, call).await?).await
+        account.estimate(mars.chain(), account.messages(mars, call).await?).await
     }
 
     /// Tells whether a call with this reward is worth a fee. One without a reward is a duty, at any fee.
@@ -154,7 +160,7 @@ impl Shared {
         estimate: Estimate,
         now: u64,
     ) -> Result<Planned> {
-        let Watcher { chain, metrics, .. } = &self.watcher;
+        let (chain, metrics) = (self.watcher.mars.chain(), &self.watcher.metrics);
         let budget = Budget { max_daily_spend: self.max_daily_spend, is_worth: &self.is_worth(call.reward) };
         let sent = account.send(chain, estimate, job, budget, now).await;
         let result = match sent.as_ref().map_err(Error::kind) {

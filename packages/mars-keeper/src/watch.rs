@@ -16,15 +16,15 @@ mod reports;
 mod treasury;
 
 use mars_client::Result;
-use mars_client::contracts::queue::Standstill;
+use mars_client::protocol::queue::Standstill;
 use mars_types::Contract;
 
 pub use self::backing::Backing;
 pub use self::escrows::Escrows;
 pub use self::invariants::violations;
 use crate::alerts::Alert;
-use crate::jobs::View;
 use crate::metrics::Metrics;
+use crate::tick::Tick;
 use crate::watcher::Scope;
 
 /// What a holder's checks find besides threats.
@@ -42,50 +42,50 @@ pub struct Watch {
 
 impl Watch {
     /// Runs every check of the scope except those of the invariants, the escrows and the backing's price.
-    pub async fn alerts(&mut self, view: View<'_>, scope: &Scope, metrics: &Metrics) -> Vec<Alert> {
-        let mut alerts = self.of_usdm(view, metrics).await;
+    pub async fn alerts(&mut self, tick: Tick<'_>, scope: &Scope, metrics: &Metrics) -> Vec<Alert> {
+        let mut alerts = self.of_usdm(tick, metrics).await;
         if scope.is_for_holder {
-            alerts.extend(pauses::alerts(view, ["treasury"], metrics).await);
-            alerts.extend(or_unanswered("holdings", treasury::unpriced(view).await));
+            alerts.extend(pauses::alerts(tick, ["treasury"], metrics).await);
+            alerts.extend(or_unanswered("holdings", treasury::unpriced(tick).await));
             alerts.retain(|alert| !HARMLESS_TO_HOLDERS.contains(&alert.kind));
         } else {
-            alerts.extend(self.of_operations(view, metrics).await);
+            alerts.extend(self.of_operations(tick, metrics).await);
         }
         if let Some(account) = &scope.account {
-            alerts.extend(or_unanswered("account", account::alerts(view, account).await));
+            alerts.extend(or_unanswered("account", account::alerts(tick, account).await));
         }
         alerts
     }
 
     /// The backing of USDM, and those who could take it.
-    async fn of_usdm(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
-        let mut alerts = or_unanswered("recovery", treasury::recovery(view, metrics).await);
-        alerts.extend(or_unanswered("coverage", treasury::coverage(view, metrics).await));
-        alerts.extend(or_unanswered("foreign coins", self.channels.foreign_coins(view, metrics).await));
-        if view.has("governance") {
-            alerts.extend(or_unanswered("proposals", self.proposals.of_dao(view, metrics).await));
+    async fn of_usdm(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Vec<Alert> {
+        let mut alerts = or_unanswered("recovery", treasury::recovery(tick, metrics).await);
+        alerts.extend(or_unanswered("coverage", treasury::coverage(tick, metrics).await));
+        alerts.extend(or_unanswered("foreign coins", self.channels.foreign_coins(tick, metrics).await));
+        if tick.has("governance") {
+            alerts.extend(or_unanswered("proposals", self.proposals.of_dao(tick, metrics).await));
         }
-        if view.has("bond") {
-            alerts.extend(or_unanswered("chain proposals", self.proposals.of_chain(view).await));
+        if tick.has("bond") {
+            alerts.extend(or_unanswered("chain proposals", self.proposals.of_chain(tick).await));
         }
         alerts
     }
 
     /// What feeders, keepers and the guardian must look after.
-    async fn of_operations(&mut self, view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
-        let mut alerts = or_unanswered("congestion", congestion::alerts(view).await);
-        alerts.extend(or_unanswered("prices", prices::alerts(view, metrics).await));
-        alerts.extend(self.reports.alerts(view).await);
-        alerts.extend(pauses::alerts(view, contracts(view), metrics).await);
-        alerts.extend(or_unanswered("mint limits", treasury::mint_limits(view, metrics).await));
-        alerts.extend(or_unanswered("redemptions", treasury::redemptions(view).await));
-        alerts.extend(or_unanswered("queue", treasury::queue(view, &mut self.queue).await));
-        alerts.extend(or_unanswered("loans", self.liquidations.alerts(view, metrics).await));
-        if view.has("bridge") {
-            alerts.extend(or_unanswered("bridge", self.channels.bridge(view, metrics).await));
+    async fn of_operations(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Vec<Alert> {
+        let mut alerts = or_unanswered("congestion", congestion::alerts(tick).await);
+        alerts.extend(or_unanswered("prices", prices::alerts(tick, metrics).await));
+        alerts.extend(self.reports.alerts(tick).await);
+        alerts.extend(pauses::alerts(tick, contracts(tick), metrics).await);
+        alerts.extend(or_unanswered("mint limits", treasury::mint_limits(tick, metrics).await));
+        alerts.extend(or_unanswered("redemptions", treasury::redemptions(tick).await));
+        alerts.extend(or_unanswered("queue", treasury::queue(tick, &mut self.queue).await));
+        alerts.extend(or_unanswered("loans", self.liquidations.alerts(tick, metrics).await));
+        if tick.has("bridge") {
+            alerts.extend(or_unanswered("bridge", self.channels.bridge(tick, metrics).await));
         }
-        if view.has("bond") {
-            alerts.extend(or_unanswered("votes", self.proposals.votes(view, metrics).await));
+        if tick.has("bond") {
+            alerts.extend(or_unanswered("votes", self.proposals.votes(tick, metrics).await));
         }
         alerts
     }
@@ -102,7 +102,7 @@ pub fn or_unanswered(about: &str, found: Result<Vec<Alert>>) -> Vec<Alert> {
 }
 
 /// Names of the protocol's contracts on this network. LP tokens are not listed, each pool has its own.
-fn contracts(view: View<'_>) -> impl Iterator<Item = &'static str> {
+fn contracts(tick: Tick<'_>) -> impl Iterator<Item = &'static str> {
     let listed = Contract::ALL.into_iter().filter(|contract| *contract != Contract::Lp);
-    listed.map(|contract| contract.info().key).filter(move |key| view.has(key))
+    listed.map(|contract| contract.info().key).filter(move |key| tick.has(key))
 }

@@ -7,19 +7,18 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use mars_client::chain::Chain;
-use mars_client::contracts::debts::Debtors;
 use mars_client::io::http;
 use mars_client::network::Network;
-use mars_client::{Error, Result};
+use mars_client::{Error, Mars, Result};
 use tokio::net::TcpListener;
 use tokio::time::{MissedTickBehavior, interval};
 
 use crate::alerts::{Alert, Incidents, Notice, program};
 use crate::config::{Sources, WatchConfig};
-use crate::jobs::View;
 use crate::markets::Markets;
 use crate::metrics::Metrics;
 use crate::node::{self, clock};
+use crate::tick::Tick;
 use crate::watch::{self, Backing, Escrows, Watch};
 use crate::{environment, gauges};
 
@@ -39,12 +38,12 @@ pub struct Scope {
 }
 
 pub struct Watcher {
-    pub(crate) network: Network,
-    /// The addresses behind `chain`.
+    pub(crate) mars: Mars,
+    /// The addresses behind `mars`.
     pub(crate) nodes: Vec<String>,
-    pub(crate) chain: Chain,
+
     pub(crate) metrics: Metrics,
-    debtors: Debtors,
+
     outputs: WatchConfig,
     scope: Scope,
     /// Where the open alerts are kept between runs.
@@ -73,11 +72,10 @@ impl Watcher {
             Some(&network.chain_id),
         )?;
         Ok(Self {
-            network,
+            mars: Mars::new(chain, network),
             nodes,
-            chain,
             metrics: Metrics::new()?,
-            debtors: Debtors::default(),
+
             outputs,
             scope: Scope::default(),
             memory: None,
@@ -89,7 +87,7 @@ impl Watcher {
     /// Fails if the scope's sources name an unknown asset.
     pub fn with_scope(self, scope: Scope) -> Result<Self> {
         if let Some(sources) = &scope.sources {
-            Markets::new(sources, &self.network, &self.chain)?;
+            Markets::new(sources, &self.mars)?;
         }
         Ok(Self { scope, ..self })
     }
@@ -107,8 +105,8 @@ impl Watcher {
         self.metrics.set(gauges::CHECK_TIME, &[], 0);
         let mut watch = Watch::default();
         let watching = self.send_alerts("protocol", WATCH_PERIOD, async || {
-            let found = match self.view().await {
-                Ok(view) => watch.alerts(view, &self.scope, &self.metrics).await,
+            let found = match self.tick().await {
+                Ok(tick) => watch.alerts(tick, &self.scope, &self.metrics).await,
                 Err(error) => vec![Alert::new("node", "chain", error.to_string())],
             };
             self.metrics.set(gauges::CHECK_TIME, &[], clock());
@@ -116,12 +114,12 @@ impl Watcher {
         });
         // In a loop of their own, because they take long if there are many records.
         let auditing = self.send_alerts("invariants", WATCH_PERIOD, async || {
-            Some(watch::violations(self.view().await.ok()?, &self.metrics).await)
+            Some(watch::violations(self.tick().await.ok()?, &self.metrics).await)
         });
         // Likewise, because they wait for the nodes of other chains.
         let mut escrows = Escrows::default();
         let comparing = self.send_alerts("escrows", WATCH_PERIOD, async || {
-            let found = escrows.alerts(self.view().await.ok()?, &self.metrics, &*self.log).await;
+            let found = escrows.alerts(self.tick().await.ok()?, &self.metrics, &*self.log).await;
             Some(watch::or_unanswered("escrows", found))
         });
         tokio::join!(watching, auditing, comparing, self.watch_backing(), self.serve_metrics());
@@ -132,7 +130,7 @@ impl Watcher {
         let Some(sources) = &self.scope.sources else { return };
         let mut backing = Backing::new(sources);
         self.send_alerts("backing", WATCH_PERIOD, async || {
-            Some(watch::or_unanswered("backing", backing.alerts(self, self.view().await.ok()?).await))
+            Some(watch::or_unanswered("backing", backing.alerts(self, self.tick().await.ok()?).await))
         })
         .await;
     }
@@ -142,13 +140,13 @@ impl Watcher {
     }
 
     /// The chain at the latest block of its best node, if that is up to date.
-    pub(crate) async fn view(&self) -> Result<View<'_>> {
-        let Self { chain, network, debtors, .. } = self;
+    pub(crate) async fn tick(&self) -> Result<Tick<'_>> {
+        let (chain, network) = (self.mars.chain(), self.mars.network());
         let status = chain.status().await?;
         self.metrics.set(gauges::BLOCK_TIME, &[], status.block_time);
         node::check(&status, &network.chain_id, self.max_block_age, clock())
             .map_err(|reason| Error::Unreachable { node: http::redact(chain.node()), reason })?;
-        Ok(View { chain, network, debtors, now: status.block_time })
+        Ok(Tick::new(&self.mars, status.block_time))
     }
 
     /// Runs a check once per period, and sends its notices. The check returns none if it has no node. Never returns.
@@ -158,7 +156,7 @@ impl Watcher {
         period: Duration,
         mut check: impl AsyncFnMut() -> Option<Vec<Alert>>,
     ) {
-        let (mut incidents, mut ticks) = (Incidents::new(&self.network.chain_id), ticks(period));
+        let (mut incidents, mut ticks) = (Incidents::new(&self.mars.network().chain_id), ticks(period));
         self.with_memory(name, |file| incidents.restore(file));
         loop {
             ticks.tick().await;

@@ -1,14 +1,12 @@
 //! The proposal to rehearse, and when it could execute.
 
 use cosmwasm_std::CosmosMsg;
-use mars_client::chain::Chain;
 use mars_client::network::names::DAO;
+use mars_client::protocol::governance::is_open;
+use mars_client::{Error, Mars};
 use mars_inspect::governance::hurdles::Hurdles;
-use mars_inspect::governance::open::is_open;
 use mars_inspect::governance::standing::Standing;
-use mars_inspect::query::ask;
-use mars_inspect::{InspectError, NetworkView};
-use mars_types::governance::{ProposalResponse, QueryMsg, Status};
+use mars_types::governance::{ProposalResponse, Status};
 
 use crate::replica::Replica;
 
@@ -25,11 +23,11 @@ pub struct Schedule {
 }
 
 impl Candidate {
-    pub async fn submitted(view: &NetworkView, live: &Chain, id: u64) -> Result<Self, InspectError> {
+    pub async fn submitted(mars: &Mars, id: u64) -> Result<Self, Error> {
         let ProposalResponse { title, messages, status, snapshot_height, .. } =
-            ask(view, live, DAO, &QueryMsg::Proposal { proposal: id }).await?;
+            mars.governance().proposal(id).await?;
         if status == Status::Executed {
-            return Err(InspectError::usage(format!(
+            return Err(Error::usage(format!(
                 "proposal {id} has been executed; to rehearse it as it was submitted, add --height {}",
                 snapshot_height.saturating_add(1)
             )));
@@ -38,10 +36,10 @@ impl Candidate {
     }
 
     /// A file counts as submitted now, and so does a proposal that is no longer open.
-    pub(crate) async fn schedule(&self, replica: &Replica) -> Result<Schedule, InspectError> {
-        let (Replica { view, client, .. }, now) = (replica, replica.now());
+    pub(crate) async fn schedule(&self, replica: &Replica) -> Result<Schedule, Error> {
+        let (mars, now) = (&replica.mars, replica.now());
         if let Some(id) = self.id {
-            let standing = Standing::query(view, client, id).await?;
+            let standing = Standing::query(mars, id).await?;
             if is_open(standing.proposal.status) {
                 return Ok(Schedule {
                     earliest: standing.executable(now),
@@ -49,13 +47,9 @@ impl Candidate {
                 });
             }
         }
-        let timelock = mars_client::contracts::older::timelock(
-            client,
-            &view.network()?.contract(DAO)?.address,
-            &self.messages,
-        )
-        .await?;
-        let hurdles = Hurdles::query(view, client, &self.messages, timelock).await?;
+        let timelock =
+            mars_client::protocol::older::timelock(mars.chain(), mars.contract(DAO)?, &self.messages).await?;
+        let hurdles = Hurdles::query(mars, &self.messages, timelock).await?;
         Ok(Schedule { earliest: now.saturating_add(hurdles.duration()), is_heavy: hurdles.weight.heavy })
     }
 }

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::CosmosMsg;
 use mars_client::chain::{Chain, storage};
-use mars_client::contracts::pools::{self, Selection};
 use mars_client::io::http;
 use mars_client::io::json::json_of;
 use mars_client::network::names::{DAO, GATEWAY, INCENTIVES, ORACLE, SWAP, TREASURY};
@@ -17,12 +16,12 @@ use mars_client::proto::cosmwasm::wasm::v1::{
     CodeInfo, Model, QueryCodesRequest, QueryCodesResponse, QueryContractInfoRequest,
     QueryPinnedCodesRequest, QueryPinnedCodesResponse,
 };
+use mars_client::protocol::pools::{self, Selection};
 use mars_client::tx::wasm;
-use mars_client::{AccountId, Error};
+use mars_client::{AccountId, Error, Mars};
 use mars_deploy::releases::Released;
 use mars_format::figures::{count, length};
 use mars_inspect::recipient::CONTRACT_ADDRESS_BYTES;
-use mars_inspect::{InspectError, NetworkView};
 use mars_node::proto::{ContractInfo, QueryContractInfoResponse};
 use mars_types::oracle;
 use mars_types::swap::{PoolResponse, QueryMsg};
@@ -61,7 +60,7 @@ pub struct Instance {
 }
 
 /// A client for the block that `--height` names, or else the latest. Fails unless the node has its state.
-pub async fn pinned(chain: &Chain) -> Result<Chain, InspectError> {
+pub async fn pinned(chain: &Chain) -> Result<Chain, Error> {
     let live = chain.clone().at(chain.pinned_height().filter(|height| *height > 0)).pinned().await?;
     let response: Result<QueryParamsResponse, _> =
         live.query("/cosmos.auth.v1beta1.Query/Params", &QueryParamsRequest {}).await;
@@ -70,12 +69,12 @@ pub async fn pinned(chain: &Chain) -> Result<Chain, InspectError> {
 }
 
 /// Says what to do if a failure is due to pruning.
-pub fn explained(live: &Chain, failure: InspectError) -> InspectError {
+pub fn explained(live: &Chain, failure: Error) -> Error {
     if !failure.to_string().contains("failed to load state") {
         return failure;
     }
     let height = live.pinned_height().unwrap_or_default();
-    InspectError::from(Error::NotFound(format!(
+    Error::from(Error::NotFound(format!(
         "the node has pruned the state of block {height}, so nothing was rehearsed; select a node that keeps more \
          blocks with --node"
     )))
@@ -117,34 +116,31 @@ pub async fn contract_info(live: &Chain, address: &str) -> Result<Option<Contrac
 }
 
 impl Download {
-    /// `live` must be [`pinned`].
-    pub async fn of(
-        view: &NetworkView,
-        live: &Chain,
-        messages: &[CosmosMsg],
-        progress: &Progress<'_>,
-    ) -> Result<Self, InspectError> {
-        let height = live.pinned_height().unwrap_or_default();
-        progress(&format!("copying block {height} from {}", http::redact(live.node())));
+    /// The chain of `mars` must be [`pinned`].
+    pub async fn of(mars: &Mars, messages: &[CosmosMsg], progress: &Progress<'_>) -> Result<Self, Error> {
+        let height = mars.chain().pinned_height().unwrap_or_default();
+        progress(&format!("copying block {height} from {}", http::redact(mars.chain().node())));
         let mut wanted = Mentions::default();
-        wanted.add(view.prefix(), &json_of(&messages)?);
-        let (time, named) = (live.block_time().await?, wanted.addresses.clone());
+        wanted.add(mars.prefix(), &json_of(&messages)?);
+        let (time, named) = (mars.chain().block_time().await?, wanted.addresses.clone());
         let mut download = Self { height, time, named, ..Self::default() };
-        let pools = add_protocol(view, live, &mut wanted).await?;
-        download.add_addresses(view, live, &wanted, &Selection::new(&pools), progress).await?;
-        for (name, listed) in &view.network()?.mars.contracts {
+        let pools = add_protocol(mars, &mut wanted).await?;
+        download.add_addresses(mars, &wanted, &Selection::new(&pools), progress).await?;
+        for (name, listed) in &mars.network_file()?.mars.contracts {
             if !download.contracts.contains_key(&listed.address) {
-                return Err(InspectError::config(format!(
+                return Err(Error::config(format!(
                     "block {height} has no {name} contract at {}",
                     listed.address
                 )));
             }
         }
         wanted.codes.extend(download.contracts.values().map(|contract| contract.info.code_id));
-        download.add_codes(live, wanted.codes).await?;
-        for denom in wanted.denoms.into_iter().filter(|denom| view.token_behind(denom).is_some()) {
-            let supply: QuerySupplyOfResponse =
-                live.query("/cosmos.bank.v1beta1.Query/SupplyOf", &QuerySupplyOfRequest { denom }).await?;
+        download.add_codes(mars.chain(), wanted.codes).await?;
+        for denom in wanted.denoms.into_iter().filter(|denom| mars.token_behind(denom).is_some()) {
+            let supply: QuerySupplyOfResponse = mars
+                .chain()
+                .query("/cosmos.bank.v1beta1.Query/SupplyOf", &QuerySupplyOfRequest { denom })
+                .await?;
             download.supplies.extend(supply.amount);
         }
         Ok(download)
@@ -157,18 +153,17 @@ impl Download {
 
     async fn add_addresses(
         &mut self,
-        view: &NetworkView,
-        live: &Chain,
+        mars: &Mars,
         wanted: &Mentions,
         pools: &Selection,
         progress: &Progress<'_>,
     ) -> Result<(), Error> {
         for address in &wanted.addresses {
-            let Some(info) = contract_info(live, address).await? else {
-                self.accounts.insert(address.clone(), account(live, address).await?);
+            let Some(info) = contract_info(mars.chain(), address).await? else {
+                self.accounts.insert(address.clone(), account(mars.chain(), address).await?);
                 continue;
             };
-            let (name, mut reported) = (view.name(address), 0);
+            let (name, mut reported) = (mars.name(address), 0);
             let seek = |key: &[u8]| Some(if name == SWAP { pools.seek(key) } else { key.into() });
             let report = |entries: usize| {
                 if entries >= reported + PROGRESS_ENTRIES {
@@ -176,8 +171,9 @@ impl Download {
                     progress(&format!("  {name}: {} so far", count(length(entries), "record")));
                 }
             };
-            let state = storage::scan(live, address, storage::MAX_PAGE, seek, report).await?;
-            let coins = live.balances_including(address, || wanted.denoms.iter().cloned().collect()).await?;
+            let state = storage::scan(mars.chain(), address, storage::MAX_PAGE, seek, report).await?;
+            let coins =
+                mars.chain().balances_including(address, || wanted.denoms.iter().cloned().collect()).await?;
             self.contracts.insert(address.clone(), Instance { info, state, coins });
         }
         Ok(())
@@ -218,12 +214,8 @@ impl Download {
 }
 
 /// Adds the contracts of the network file, and what their settings name. Returns the pools among that.
-async fn add_protocol(
-    view: &NetworkView,
-    live: &Chain,
-    wanted: &mut Mentions,
-) -> Result<Vec<PoolResponse>, InspectError> {
-    let (network, coins) = (view.network()?, view.coins()?);
+async fn add_protocol(mars: &Mars, wanted: &mut Mentions) -> Result<Vec<PoolResponse>, Error> {
+    let (network, coins) = (mars.network_file()?, mars.coins());
     wanted.addresses.extend(network.mars.contracts.values().map(|listed| listed.address.clone()));
     wanted.denoms.extend(network.assets.iter().filter_map(|asset| coins.denom(&asset.into())));
     let configs = [DAO, TREASURY, SWAP, GATEWAY].map(|name| (name, json!({"config": {}})));
@@ -234,18 +226,20 @@ async fn add_protocol(
     ];
     for (name, query) in configs.into_iter().chain(lists) {
         if let Ok(contract) = network.contract(name)
-            && let Some(settings) = unless_broken(live.smart(&contract.address, &query).await)?
+            && let Some(settings) = unless_broken(mars.chain().smart(&contract.address, &query).await)?
         {
-            wanted.add(view.prefix(), &settings);
+            wanted.add(mars.prefix(), &settings);
         }
     }
-    let mut pools = unless_broken(pools::known(live, network, &[]).await)?.unwrap_or_default();
+    let mut pools = unless_broken(pools::known(mars, &[]).await)?.unwrap_or_default();
     for &pool in &wanted.pools {
         if pools.iter().all(|known| known.pool != pool) {
-            let swap = &network.contract(SWAP)?.address;
-            pools.extend(unless_broken::<PoolResponse>(live.smart(swap, &QueryMsg::Pool { pool }).await)?);
+            let swap = mars.contract(SWAP)?;
+            pools.extend(unless_broken::<PoolResponse>(
+                mars.chain().smart(swap, &QueryMsg::Pool { pool }).await,
+            )?);
         }
     }
-    wanted.add(view.prefix(), &json_of(&pools)?);
+    wanted.add(mars.prefix(), &json_of(&pools)?);
     Ok(pools)
 }

@@ -1,11 +1,12 @@
 //! Sends a proposal's messages as the DAO, and finds those that need something that the copy lacks.
 
 use cosmwasm_std::CosmosMsg;
-use mars_client::Refused;
 use mars_client::chain::Chain;
 use mars_client::io::json::json_of;
 use mars_client::network::names::DAO;
-use mars_inspect::InspectError;
+use mars_client::{Error, Mars, Refused};
+use mars_format::refusal::Readable;
+use mars_format::subject::Subject;
 use mars_inspect::describe::messages::describe_all;
 use mars_inspect::describe::{Facts, venues};
 use mars_inspect::governance::simulation::simulate_today;
@@ -30,14 +31,15 @@ pub struct Sent {
 pub async fn execute(
     report: &mut Report,
     replica: &mut Replica,
-    live: &Chain,
+    live: &Mars,
     messages: &[CosmosMsg],
     is_heavy: bool,
-) -> Result<Option<Vec<Sent>>, InspectError> {
+    subject: &Subject,
+) -> Result<Option<Vec<Sent>>, Error> {
     let (dao, flag) = (replica.address(DAO)?, LIGHT_EXECUTION_KEY.as_bytes());
     // Contracts read this flag, so that a light proposal's pause ends by itself.
     replica.set_state(&dao, flag, (!is_heavy).then(|| messages.len().into()))?;
-    let descriptions = describe_all(&replica.view, &mut Facts::default(), messages);
+    let descriptions = describe_all(&replica.mars, &mut Facts::default(), messages);
     // The node is asked once the copy has had to skip a message.
     let (mut sent, mut on_node) = (vec![], None::<String>);
     for ((number, message), description) in (1u64..).zip(messages).zip(descriptions) {
@@ -45,15 +47,15 @@ pub async fn execute(
         report.warnings.extend(description.ignored.iter().map(|field| finding(field.to_string())));
         let (before, recorder) = (replica.snapshot(), Recorder::default());
         let outcome = replica.send(&dao, message, Some(recorder.clone()));
-        let gap = gap(replica, live, message, &recorder.steps()).await?;
+        let gap = gap(replica, live.chain(), message, &recorder.steps()).await?;
         match outcome {
             Ok(events) => sent.push(Sent { events, before, after: replica.snapshot() }),
             Err(_) if gap.is_some() && on_node.is_some() => {}
             Err(_) if gap.is_some() => {
-                on_node = Some(simulate_today(&replica.view, &live.clone().at(None), messages).await);
+                on_node = Some(simulate_today(&live.at(None), messages).await);
             }
             Err(failure) => {
-                let reason = failure.text_in(&replica.view);
+                let reason = failure.text_in(&replica.mars, subject);
                 let code = failure.refused().and_then(Refused::refusal).map(|refusal| refusal.code);
                 if on_node.as_ref().is_none_or(|text| code.is_some_and(|code| text.contains(code.as_str()))) {
                     report
@@ -79,8 +81,8 @@ async fn gap(
     live: &Chain,
     message: &CosmosMsg,
     steps: &[Step],
-) -> Result<Option<String>, InspectError> {
-    if venues::are_involved(&replica.view, std::slice::from_ref(message)) {
+) -> Result<Option<String>, Error> {
+    if venues::are_involved(&replica.mars, std::slice::from_ref(message)) {
         return Ok(Some("it submits or votes on a proposal of the chain or of another DAO".into()));
     }
     let message = json_of(message)?;
@@ -93,10 +95,10 @@ async fn gap(
         }
         let bodies =
             request.get("wasm").and_then(Value::as_object).into_iter().flat_map(|kinds| kinds.values());
-        bodies.for_each(|body| called.add(replica.view.prefix(), &json!(body.get("contract_addr"))));
+        bodies.for_each(|body| called.add(replica.mars.prefix(), &json!(body.get("contract_addr"))));
     }
     for address in called.addresses {
-        if download::contract_info(&replica.client, &address).await?.is_none()
+        if download::contract_info(replica.mars.chain(), &address).await?.is_none()
             && download::contract_info(live, &address).await?.is_some()
         {
             return Ok(Some(format!("it uses the contract {address}, which was not copied")));

@@ -17,9 +17,10 @@ mod requests;
 mod upgrades;
 mod users;
 
-use mars_client::chain::Chain;
+use mars_client::{Error, Mars};
 use mars_format::figures::utc;
-use mars_inspect::{InspectError, NetworkView, describe};
+use mars_format::subject::Subject;
+use mars_inspect::describe;
 
 use self::market::Market;
 use self::observe::Observation;
@@ -39,18 +40,18 @@ const RUN_UP: [u64; 2] = [200, 0];
 /// Receives a line for each step that takes long.
 pub type Progress<'a> = dyn Fn(&str) + Sync + 'a;
 
-/// Rehearses a proposal on `download`, a copy of `live`. This compiles and runs every code in the copy, so ask the user
+/// Rehearses a proposal on `download`, a copy of `mars`. This compiles and runs every code in the copy, so ask the user
 /// first about [`Download::unreleased_codes`].
 pub async fn rehearse(
-    view: &NetworkView,
-    live: &Chain,
+    mars: &Mars,
+    subject: &Subject,
     chain_id: String,
     candidate: Candidate,
     download: &Download,
     progress: &Progress<'_>,
-) -> Result<Report, InspectError> {
+) -> Result<Report, Error> {
     progress("compiling the contracts");
-    let replica = &mut Replica::start(view, &chain_id, download)?;
+    let replica = &mut Replica::start(mars, &chain_id, download)?;
     let market = Market::today(replica).await?;
     let schedule = candidate.schedule(replica).await?;
     progress(&format!("going to {}, the earliest execution", utc(schedule.earliest)));
@@ -59,8 +60,8 @@ pub async fn rehearse(
 
     let Candidate { id: proposal, title, messages } = candidate;
     let (height, executed_at) = (download.height, replica.now());
-    let assumed_prices = market.prices().iter().map(|(asset, price)| (view.symbol(asset), *price)).collect();
-    let described = describe::messages(&replica.view, &messages, Some(executed_at)).await?;
+    let assumed_prices = market.prices().iter().map(|(asset, price)| (mars.symbol(asset), *price)).collect();
+    let described = describe::messages(&replica.mars, &messages, Some(executed_at)).await?;
     let would_do = (1..).zip(&described).map(|(number, it)| format!("{number}. {}", it.line)).collect();
     let mut report = Report {
         proposal,
@@ -74,8 +75,10 @@ pub async fn rehearse(
         would_do,
         ..Report::default()
     };
-    if let Some(sent) = execution::execute(&mut report, replica, live, &messages, schedule.is_heavy).await? {
-        payments::check(&mut report, replica, live, download, &sent).await?;
+    if let Some(sent) =
+        execution::execute(&mut report, replica, mars, &messages, schedule.is_heavy, subject).await?
+    {
+        payments::check(&mut report, replica, mars.chain(), download, &sent).await?;
         upgrades::check(&mut report, replica, download, &sent, progress).await?;
         progress("comparing the protocol with and without the proposal");
         let executed = replica.snapshot();
@@ -87,7 +90,7 @@ pub async fn rehearse(
         market.pass(replica, &aftermath).await?;
         Observation::of(replica, &market).await?.compare(&without, &mut report);
         users.compare(replica, &mut report)?;
-        users.admit_gaps(view, &messages, &without.served, &mut report)?;
+        users.admit_gaps(mars, &messages, &without.served, &mut report)?;
     }
     Ok(report)
 }

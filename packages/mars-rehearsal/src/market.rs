@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Addr, Decimal};
+use mars_client::Error;
 use mars_client::network::names::{ORACLE, TREASURY};
-use mars_inspect::InspectError;
 use mars_inspect::oracle::reports;
-use mars_types::oracle::{ExecuteMsg, FeedsResponse, InspectResponse, QueryMsg, Report, SourceEntry};
+use mars_types::oracle::{ExecuteMsg, FeedsResponse, InspectResponse, Report, SourceEntry};
 use mars_types::{AssetUnchecked, treasury};
 
 use crate::replica::Replica;
@@ -25,16 +25,13 @@ pub struct Market {
 
 /// Empty if the oracle is broken, which `doctor` reports.
 pub async fn sources(replica: &Replica) -> Vec<SourceEntry> {
-    reports::sources(&replica.view, &replica.client).await.map(|all| all.sources).unwrap_or_default()
+    reports::sources(&replica.mars).await.map(|all| all.sources).unwrap_or_default()
 }
 
 async fn inspect_all(replica: &Replica) -> Vec<(AssetUnchecked, Option<InspectResponse>)> {
     let mut all = vec![];
     for SourceEntry { asset, .. } in sources(replica).await {
-        all.push((
-            asset.clone().into(),
-            replica.ask(ORACLE, &QueryMsg::Inspect { asset: asset.into() }).await.ok(),
-        ));
+        all.push((asset.clone().into(), replica.mars.oracle().inspect(asset.into()).await.ok()));
     }
     all
 }
@@ -43,9 +40,7 @@ async fn silent_feeders(replica: &Replica) -> BTreeSet<Addr> {
     let mut latest = BTreeMap::<Addr, u64>::new();
     for SourceEntry { asset, source, .. } in sources(replica).await {
         let Some((feeders, _)) = source.feeders() else { continue };
-        let Ok(FeedsResponse { feeds, .. }) =
-            replica.ask(ORACLE, &QueryMsg::Feeds { asset: asset.into() }).await
-        else {
+        let Ok(FeedsResponse { feeds, .. }) = replica.mars.oracle().feeds(asset.into()).await else {
             continue;
         };
         for feeder in feeders {
@@ -63,7 +58,7 @@ async fn silent_feeders(replica: &Replica) -> BTreeSet<Addr> {
 impl Market {
     /// Nobody trades on the copy, so a pool's averages will settle at its present price. Feeders must report that
     /// one, or a gap of a few minutes between them and the pool would last for the whole rehearsal.
-    pub async fn today(replica: &mut Replica) -> Result<Self, InspectError> {
+    pub async fn today(replica: &mut Replica) -> Result<Self, Error> {
         let mut market = Self { prices: BTreeMap::new(), silent: silent_feeders(replica).await };
         for (asset, found) in inspect_all(replica).await {
             market.prices.insert(asset, found.and_then(|found| Some(found.price?.median)));
@@ -84,7 +79,7 @@ impl Market {
 
     /// At each of these times, each feeder that is not silent repeats today's prices, and an epoch closes. A new asset
     /// is reported at $1. Refusals are ignored here, because the comparison shows what follows from them.
-    pub async fn pass(&self, replica: &mut Replica, times: &[u64]) -> Result<(), InspectError> {
+    pub async fn pass(&self, replica: &mut Replica, times: &[u64]) -> Result<(), Error> {
         for time in times {
             replica.mine(1, *time)?;
             for SourceEntry { asset, source, .. } in sources(replica).await {

@@ -3,17 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Addr, Decimal, Uint128};
-use mars_client::contracts::value::Reserves;
-use mars_client::network::names::{ORACLE, TREASURY};
+use mars_client::Error;
+use mars_client::protocol::value::Reserves;
 use mars_format::figures::grouped;
-use mars_format::refusal::coded_text;
-use mars_inspect::InspectError;
+use mars_format::refusal::{Readable, coded_text};
+use mars_format::subject::Subject;
 use mars_inspect::doctor::{self, decimals};
 use mars_inspect::treasury::backing::{coverage, total};
-use mars_inspect::view::token;
 use mars_types::AssetUnchecked;
-use mars_types::oracle::{self, PriceResponse, SourceEntry};
-use mars_types::treasury::{self, EpochResponse, SolvencyResponse};
+use mars_types::oracle::{PriceResponse, SourceEntry};
+use mars_types::treasury::{EpochResponse, SolvencyResponse};
 
 use crate::market::{Market, sources};
 use crate::probes::{Probes, Served};
@@ -32,14 +31,14 @@ pub struct Observation {
 }
 
 impl Observation {
-    pub async fn of(replica: &mut Replica, market: &Market) -> Result<Self, InspectError> {
+    pub async fn of(replica: &mut Replica, market: &Market) -> Result<Self, Error> {
         let mut seen = Self::default();
         let prices = seen.prices(replica, market).await;
         seen.balance_sheet(replica).await?;
         let loans = loans(replica).await.unwrap_or_else(|failure| Reading::refused(&failure.text()));
         seen.readings.push(("loans to liquidate".into(), loans));
-        let declared = decimals::declared(&replica.view, &replica.client).await;
-        for declared in declared.iter().filter(|it| replica.view.file_asset(&it.asset).is_none()) {
+        let declared = decimals::declared(&replica.mars).await;
+        for declared in declared.iter().filter(|it| replica.mars.file_asset(&it.asset).is_none()) {
             // A token reports its own decimals.
             if let AssetUnchecked::Native(denom) = &declared.asset {
                 seen.unlisted.insert((denom.clone(), declared.decimals));
@@ -47,7 +46,7 @@ impl Observation {
         }
         let Self { readings, served, .. } = &mut seen;
         Probes { replica, market, prices, declared: &declared, readings, served }.run().await?;
-        seen.doctor = doctor::concerns(&replica.view, &replica.client, replica.now()).await?;
+        seen.doctor = doctor::concerns(&replica.mars, replica.now()).await?;
         Ok(seen)
     }
 
@@ -56,8 +55,7 @@ impl Observation {
         let mut prices = market.prices();
         for SourceEntry { asset, source, .. } in sources(replica).await {
             self.feeders.extend(source.feeders().iter().flat_map(|(feeders, _)| *feeders).cloned());
-            let query = oracle::QueryMsg::Price { asset: asset.clone().into() };
-            let reading = match replica.ask(ORACLE, &query).await {
+            let reading = match replica.mars.oracle().price(asset.clone().into()).await {
                 Ok(PriceResponse { price: Some(price), .. }) => {
                     prices.entry(asset.clone().into()).or_insert(price.median);
                     Reading {
@@ -66,43 +64,40 @@ impl Observation {
                     }
                 }
                 Ok(response) => {
-                    let view = &replica.view;
-                    let text = response.refusal.map(|it| view.with_symbols(&coded_text(&it, &view.subject)));
+                    let mars = &replica.mars;
+                    let text =
+                        response.refusal.map(|it| mars.with_symbols(&coded_text(&it, &Subject::default())));
                     Reading::refused(&text.unwrap_or_default())
                 }
-                Err(failure) => Reading::refused(&failure.text_in(&replica.view)),
+                Err(failure) => Reading::refused(&failure.text_in(&replica.mars, &Subject::default())),
             };
-            self.readings.push((format!("price of {}", replica.view.symbol(&asset)), reading));
+            self.readings.push((format!("price of {}", replica.mars.symbol(&asset)), reading));
         }
         prices
     }
 
-    async fn balance_sheet(&mut self, replica: &Replica) -> Result<(), InspectError> {
-        let sheet: SolvencyResponse = match replica.ask(TREASURY, &treasury::QueryMsg::Solvency {}).await {
+    async fn balance_sheet(&mut self, replica: &Replica) -> Result<(), Error> {
+        let sheet: SolvencyResponse = match replica.mars.treasury().solvency().await {
             Ok(sheet) => sheet,
             Err(failure) => {
                 self.readings.push(("backing".into(), Reading::refused(&failure.text())));
                 return Ok(());
             }
         };
-        if let Ok(EpochResponse { mint_limit, .. }) =
-            replica.ask(TREASURY, &treasury::QueryMsg::Epoch {}).await
-        {
-            let limit = token(&replica.view, "usdm", mint_limit.capacity)?;
+        if let Ok(EpochResponse { mint_limit, .. }) = replica.mars.treasury().epoch().await {
+            let limit = replica.mars.show_token("usdm", mint_limit.capacity)?;
             self.readings.push(("daily mint limit".into(), Reading::figure(limit)));
         }
-        match Reserves::query(&replica.client, replica.view.network()?, sheet.usdm_supply).await {
+        match Reserves::query(&replica.mars, sheet.usdm_supply).await {
             Ok(backing) => self.readings.extend([
                 ("backing".into(), Reading::figure(total(backing.holdings.iter()))),
                 ("coverage".into(), Reading::figure(coverage(&backing))),
             ]),
-            Err(error) => {
-                self.readings.push(("backing".into(), Reading::refused(&InspectError::from(error).text())))
-            }
+            Err(error) => self.readings.push(("backing".into(), Reading::refused(&error.text()))),
         }
         let figures = [
-            ("reserve", token(&replica.view, "xms", sheet.reserve)?),
-            ("room under the supply cap", token(&replica.view, "usdm", sheet.room)?),
+            ("reserve", replica.mars.show_token("xms", sheet.reserve)?),
+            ("room under the supply cap", replica.mars.show_token("usdm", sheet.room)?),
         ];
         self.readings.extend(figures.map(|(subject, text)| (subject.into(), Reading::figure(text))));
         Ok(())
@@ -161,12 +156,12 @@ impl Observation {
     }
 }
 
-async fn loans(replica: &Replica) -> Result<Reading, InspectError> {
-    let loans = mars_keeper::liquidatable(&replica.client, replica.view.network()?, replica.now()).await?;
+async fn loans(replica: &Replica) -> Result<Reading, Error> {
+    let loans = mars_keeper::liquidatable(&replica.mars, replica.now()).await?;
     let due = loans.iter().fold(Uint128::zero(), |sum, (_, loan)| sum.saturating_add(loan.due));
     let text = match loans.len() {
         0 => "0".into(),
-        count => format!("{count}, with {}", token(&replica.view, "usdm", due)?),
+        count => format!("{count}, with {}", replica.mars.show_token("usdm", due)?),
     };
     let keys = loans.iter().map(|(maturity, loan)| format!("{maturity} {} {}", loan.asset, loan.borrower));
     Ok(Reading { text, kind: Kind::Unsound(keys.collect()) })

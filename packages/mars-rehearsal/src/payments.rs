@@ -2,8 +2,9 @@
 
 use mars_client::chain::{self, Chain};
 use mars_client::statement::Payment;
+use mars_client::{Error, Mars};
+use mars_inspect::payments;
 use mars_inspect::recipient::lost_in_proposal;
-use mars_inspect::{InspectError, NetworkView, payments};
 use mars_node::Event;
 
 use crate::download::{self, Download};
@@ -16,7 +17,7 @@ pub fn attribute<'a>(event: &'a Event, key: &str) -> Option<&'a str> {
 }
 
 /// The payments in events of the copy.
-pub fn paid_in(view: &NetworkView, events: &[Event]) -> Vec<Payment> {
+pub fn paid_in(mars: &Mars, events: &[Event]) -> Vec<Payment> {
     let convert = |event: &Event| {
         let pairs = event
             .attributes
@@ -25,7 +26,7 @@ pub fn paid_in(view: &NetworkView, events: &[Event]) -> Vec<Payment> {
         chain::Event { kind: event.kind.clone(), attributes: pairs.collect() }
     };
     let events: Vec<chain::Event> = events.iter().map(convert).collect();
-    view.coins().map(|coins| Payment::all(&events, coins)).unwrap_or_default()
+    Payment::all(&events, mars.coins())
 }
 
 /// Lists the payments of each message. Warns of those that are lost, and of addresses that nobody has ever used.
@@ -35,26 +36,26 @@ pub async fn check(
     live: &Chain,
     download: &Download,
     sent: &[Sent],
-) -> Result<(), InspectError> {
-    let (view, mut addresses) = (&replica.view, download.named.clone());
+) -> Result<(), Error> {
+    let (mars, mut addresses) = (&replica.mars, download.named.clone());
     for Sent { events, .. } in sent {
         let was_called =
             |address| events.iter().any(|event| attribute(event, "_contract_address") == Some(address));
-        let paid = paid_in(view, events);
+        let paid = paid_in(mars, events);
         for payment in &paid {
             let Some(payee) = payment.to.as_deref() else { continue };
             addresses
-                .extend(mars_node::address::decode_account(view.prefix(), payee).ok().map(|_| payee.into()));
-            if let Some(contract) = lost_in_proposal(view, payee).filter(|_| !was_called(payee)) {
+                .extend(mars_node::address::decode_account(mars.prefix(), payee).ok().map(|_| payee.into()));
+            if let Some(contract) = lost_in_proposal(mars, payee).filter(|_| !was_called(payee)) {
                 let text = format!("it is lost, because {contract} credits nobody for a plain transfer");
-                report.warnings.push(Finding::new(payments::text(view, payment), text));
+                report.warnings.push(Finding::new(payments::text(mars, payment), text));
             }
         }
         report.payments.extend(paid);
     }
     for address in addresses {
         // That includes a contract that the proposal creates.
-        let exists = download::contract_info(&replica.client, &address).await?.is_some()
+        let exists = download::contract_info(replica.mars.chain(), &address).await?.is_some()
             || match download.accounts.get(&address) {
                 Some(account) => account.is_some(),
                 None => download::account(live, &address).await?.is_some(),

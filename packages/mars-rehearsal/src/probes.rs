@@ -4,10 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Decimal, Decimal256, Uint128};
 use cw20::Cw20ExecuteMsg;
-use mars_client::contracts::{list, pools};
+use mars_client::Error;
 use mars_client::io::json::json_of;
 use mars_client::network::names::{DAO, FIXED_INCOME, STAKING, SWAP, TREASURY};
-use mars_inspect::InspectError;
+use mars_client::protocol::pools;
+use mars_format::refusal::Readable;
+use mars_format::subject::Subject;
 use mars_inspect::doctor::decimals::Declared;
 use mars_node::Event;
 use mars_types::fixed_income::CollateralResponse;
@@ -58,11 +60,11 @@ pub struct Probes<'a> {
 }
 
 impl Probes<'_> {
-    pub async fn run(mut self) -> Result<(), InspectError> {
+    pub async fn run(mut self) -> Result<(), Error> {
         self.treasury().await?;
-        let network = self.replica.view.network()?;
+        let network = self.replica.mars.network_file()?;
         // If they cannot be listed, their readings are missing, which is a warning too.
-        for pool in pools::known(&self.replica.client, network, &[]).await.unwrap_or_default() {
+        for pool in pools::known(&self.replica.mars, &[]).await.unwrap_or_default() {
             self.pool(&pool)?;
         }
         let start = self.replica.snapshot();
@@ -76,7 +78,7 @@ impl Probes<'_> {
         self.replica.revert(&start)
     }
 
-    async fn treasury(&mut self) -> Result<(), InspectError> {
+    async fn treasury(&mut self) -> Result<(), Error> {
         let usdm = self.token("usdm")?;
         self.prices.insert(usdm.clone(), Decimal::one());
         let exit = json!({"claim_basket": {"basket": {"min_out": [], "skip": [], "deadline": NO_DEADLINE}}});
@@ -84,7 +86,8 @@ impl Probes<'_> {
         let redeem = json!({"redeem": {"min_out": "0", "deadline": NO_DEADLINE, "queue": false}});
         self.trade("redemption of", (&usdm, 1_000 * TOKEN), TREASURY, &redeem, Kind::Trade)?;
         let mint = json!({"mint": {"min_out": "0", "deadline": NO_DEADLINE}});
-        let listed: Option<AssetsResponse> = self.replica.ask(TREASURY, &json!({"assets": {}})).await.ok();
+        let listed: Option<AssetsResponse> =
+            self.replica.mars.ask(TREASURY, &json!({"assets": {}})).await.ok();
         for entry in listed.into_iter().flat_map(|it| it.assets).filter(|it| it.listed && !it.cap.is_zero()) {
             let asset = entry.asset.into();
             self.trade("mint with", (&asset, self.sample(&asset, 1)), TREASURY, &mint, Kind::Trade)?;
@@ -94,9 +97,9 @@ impl Probes<'_> {
 
     /// Only a new maturity gets the present parameters. If all are open, this borrows at the largest, and then waits
     /// for the next.
-    async fn loans(&mut self) -> Result<(), InspectError> {
+    async fn loans(&mut self) -> Result<(), Error> {
         let contract = self.replica.address(FIXED_INCOME)?;
-        let mut dates = list::dates(&self.replica.client, &contract).await?;
+        let mut dates = self.replica.mars.loans().maturities().await?;
         let largest = dates
             .dates
             .iter()
@@ -111,20 +114,21 @@ impl Probes<'_> {
             }
             let next = (self.replica.now() / MONTH + 1) * MONTH;
             self.market.pass(self.replica, &[next, next + 200]).await?;
-            dates = list::dates(&self.replica.client, &contract).await?;
+            dates = self.replica.mars.loans().maturities().await?;
         }
         Ok(())
     }
 
-    async fn borrow(&mut self, date: u64, maturity: Maturity) -> Result<(), InspectError> {
-        let listed: CollateralResponse = self.replica.ask(FIXED_INCOME, &json!({"collateral": {}})).await?;
+    async fn borrow(&mut self, date: u64, maturity: Maturity) -> Result<(), Error> {
+        let listed: CollateralResponse =
+            self.replica.mars.ask(FIXED_INCOME, &json!({"collateral": {}})).await?;
         let (usdm, notes) = (self.token("usdm")?, LOAN);
         let loan = if maturity == Maturity::New { "loan" } else { "loan at an open maturity" };
         let provide = json!({"provide_up_to": {"date": date, "buy": "0", "max_notes": Uint128::MAX, "min_units": "0", "deadline": NO_DEADLINE}});
         for entry in listed.collateral.into_iter().filter(|entry| entry.open) {
             let asset = entry.asset.into();
             let collateral = self.sample(&asset, u128::MAX).saturating_mul(100);
-            let action = format!("{loan} against {} of", self.replica.view.symbol(&asset));
+            let action = format!("{loan} against {} of", self.replica.mars.symbol(&asset));
             self.probe(&action, (&usdm, notes), |_| Kind::Figure, |probes, scale| {
                 let notes = Uint128::new(notes.saturating_mul(scale));
                 // The deposit grows with the loan, so that only the protocol limits it.
@@ -141,7 +145,7 @@ impl Probes<'_> {
     fn pool(
         &mut self,
         PoolResponse { pool, assets, lp_token, opened, .. }: &PoolResponse,
-    ) -> Result<(), InspectError> {
+    ) -> Result<(), Error> {
         if opened.is_none() {
             return Ok(());
         }
@@ -164,8 +168,8 @@ impl Probes<'_> {
     }
 
     /// Every other mistake can be repaired only while this works.
-    async fn pass_a_proposal(&mut self) -> Result<(), InspectError> {
-        use governance::{ExecuteMsg, QueryMsg};
+    async fn pass_a_proposal(&mut self) -> Result<(), Error> {
+        use governance::ExecuteMsg;
         let (voter, stake) = (self.replica.newcomer(), XMS_SUPPLY.u128() / 2);
         self.pay((&self.token("xms")?, stake), STAKING, &json!({"stake": {}}))?;
         self.replica.mine(1, self.replica.now())?;
@@ -176,15 +180,15 @@ impl Probes<'_> {
             DAO,
             &ExecuteMsg::Propose { title: "-".into(), description: "-".into(), messages, dry_run: None },
         )?;
-        let newest: ProposalsResponse = self.replica.ask(DAO, &json!({"proposals": {"limit": 1}})).await?;
+        let newest: ProposalsResponse =
+            self.replica.mars.ask(DAO, &json!({"proposals": {"limit": 1}})).await?;
         let proposal = newest.proposals.first().map_or(0, |summary| summary.proposal);
-        let ProposalResponse { starts, ends, .. } =
-            self.replica.ask(DAO, &QueryMsg::Proposal { proposal }).await?;
+        let ProposalResponse { starts, ends, .. } = self.replica.mars.governance().proposal(proposal).await?;
         self.replica.mine(1, starts)?;
         self.call(DAO, &ExecuteMsg::Vote { proposal, choice: Choice::For })?;
         self.replica.mine(1, ends)?;
         self.call(DAO, &ExecuteMsg::Queue { proposal })?;
-        let ProposalResponse { eta, .. } = self.replica.ask(DAO, &QueryMsg::Proposal { proposal }).await?;
+        let ProposalResponse { eta, .. } = self.replica.mars.governance().proposal(proposal).await?;
         self.replica.mine(TIMELOCK_BLOCKS, eta.unwrap_or_default())?;
         self.call(DAO, &ExecuteMsg::Execute { proposal })?;
         self.call(STAKING, &staking::ExecuteMsg::Unstake { amount: stake.into() })
@@ -198,7 +202,7 @@ impl Probes<'_> {
         contract: &str,
         msg: &Value,
         kind: fn(Worth) -> Kind,
-    ) -> Result<(), InspectError> {
+    ) -> Result<(), Error> {
         self.probe(action, (asset, amount), kind, |probes, scale| {
             probes.pay((asset, amount.saturating_mul(scale)), contract, msg)
         })
@@ -211,20 +215,20 @@ impl Probes<'_> {
         action: &str,
         (asset, amount): (&AssetUnchecked, u128),
         kind: fn(Worth) -> Kind,
-        act: impl Fn(&mut Self, u128) -> Result<Vec<Event>, InspectError>,
-    ) -> Result<(), InspectError> {
+        act: impl Fn(&mut Self, u128) -> Result<Vec<Event>, Error>,
+    ) -> Result<(), Error> {
         let (start, user, xms) = (self.replica.snapshot(), self.replica.newcomer(), self.token("xms")?);
         let reading = act(self, 1).map(|events| {
             let (mut worth, mut texts) =
                 (Worth { given: self.value(asset, amount), ..Worth::default() }, vec![]);
-            let paid = paid_in(&self.replica.view, &events);
+            let paid = paid_in(&self.replica.mars, &events);
             for payment in paid.iter().filter(|payment| payment.to.as_ref() == Some(&user)) {
                 let value = self.value(&payment.asset, payment.units().u128());
                 worth.received = worth.received.saturating_add(value);
                 if payment.asset != xms {
                     worth.backing = worth.backing.saturating_add(value);
                 }
-                texts.push(self.replica.view.show_amount(&payment.asset, payment.units()));
+                texts.push(self.replica.mars.show_amount(&payment.asset, payment.units()));
             }
             match texts.is_empty() {
                 true => Reading { text: "nothing".into(), kind: Kind::Refused },
@@ -232,7 +236,7 @@ impl Probes<'_> {
             }
         });
         let works = reading.as_ref().is_ok_and(|it| !matches!(it.kind, Kind::Refused));
-        self.record(format!("{action} {}", self.replica.view.show_amount(asset, amount.into())), reading);
+        self.record(format!("{action} {}", self.replica.mars.show_amount(asset, amount.into())), reading);
         self.replica.revert(&start)?;
         if !works {
             return Ok(());
@@ -246,9 +250,9 @@ impl Probes<'_> {
             }
             largest = amount.saturating_mul(scale);
         }
-        let view = &self.replica.view;
-        let subject = format!("largest {action} {}, as a power of ten", view.symbol(asset));
-        let text = view.show_amount(asset, largest.into());
+        let mars = &self.replica.mars;
+        let subject = format!("largest {action} {}, as a power of ten", mars.symbol(asset));
+        let text = mars.show_amount(asset, largest.into());
         self.readings.push((subject, Reading { text, kind: Kind::Size(largest) }));
         Ok(())
     }
@@ -259,7 +263,7 @@ impl Probes<'_> {
         payment: (&AssetUnchecked, u128),
         contract: &str,
         msg: &Value,
-    ) -> Result<Vec<Event>, InspectError> {
+    ) -> Result<Vec<Event>, Error> {
         let (user, contract) = (self.replica.newcomer(), self.replica.address(contract)?);
         let message = self.replica.funded(&user, payment, contract.clone(), msg)?;
         let events = self.replica.send(&user, &message, None)?;
@@ -268,19 +272,20 @@ impl Probes<'_> {
         Ok(events)
     }
 
-    fn call(&mut self, contract: &str, msg: &impl Serialize) -> Result<(), InspectError> {
+    fn call(&mut self, contract: &str, msg: &impl Serialize) -> Result<(), Error> {
         self.replica.call(&self.replica.newcomer(), contract, msg)?;
         self.served.insert((self.replica.address(contract)?, subject("message", &json_of(msg)?)));
         Ok(())
     }
 
-    fn record(&mut self, subject: String, reading: Result<Reading, InspectError>) {
-        let reading =
-            reading.unwrap_or_else(|failure| Reading::refused(&failure.text_in(&self.replica.view)));
+    fn record(&mut self, subject: String, reading: Result<Reading, Error>) {
+        let reading = reading.unwrap_or_else(|failure| {
+            Reading::refused(&failure.text_in(&self.replica.mars, &Subject::default()))
+        });
         self.readings.push((subject, reading));
     }
 
-    fn token(&self, name: &str) -> Result<AssetUnchecked, InspectError> {
+    fn token(&self, name: &str) -> Result<AssetUnchecked, Error> {
         self.replica.address(name).map(AssetUnchecked::Cw20)
     }
 
@@ -288,7 +293,7 @@ impl Probes<'_> {
     fn decimals(&self, asset: &AssetUnchecked) -> u32 {
         let declared = || self.declared.iter().find(|it| it.asset == *asset).map(|it| it.decimals.into());
         self.replica
-            .view
+            .mars
             .file_asset(asset)
             .map(|it| it.decimals())
             .or_else(declared)

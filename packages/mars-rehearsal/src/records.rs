@@ -3,8 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use mars_client::contracts::decode::Example;
 use mars_client::proto::cosmwasm::wasm::v1::Model;
+use mars_client::protocol::decode::Example;
 use mars_node::address;
 use mars_node::dev::{Action, Step};
 use mars_types::Asset;

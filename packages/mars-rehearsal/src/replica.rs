@@ -10,9 +10,7 @@ use mars_client::chain::Chain;
 use mars_client::chain::rpc::{METHOD_NOT_FOUND, Responder, RpcError};
 use mars_client::io::json::json_of;
 use mars_client::proto::cosmwasm::wasm::v1::{AccessConfig, Params};
-use mars_client::{Error, Refused};
-use mars_inspect::query::ask;
-use mars_inspect::{InspectError, NetworkView};
+use mars_client::{Error, Mars, Refused};
 use mars_node::context::{Ctx, LoadedCodes, TxInfo};
 use mars_node::dev::Recorder;
 use mars_node::gas::GasMeter;
@@ -20,7 +18,6 @@ use mars_node::wasm::{self, keeper};
 use mars_node::{AbciError, Event, Genesis, Memory, Reader, Retention, Snapshot, address, auth, bank, coin};
 use mars_types::AssetUnchecked;
 use serde::Serialize;
-use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -34,34 +31,31 @@ const BALANCES: &str = "\0\x07balance";
 
 pub struct Replica {
     /// Its queries go to the copy.
-    pub view: NetworkView,
-    pub client: Chain,
+    pub mars: Mars,
+
     chain: mars_node::Chain,
     _compiled: TempDir,
 }
 
 impl Replica {
-    pub fn start(view: &NetworkView, chain_id: &str, download: &Download) -> Result<Self, InspectError> {
-        let folder = tempfile::tempdir().map_err(|error| {
-            InspectError::config(format!("there is no temporary folder for the code: {error}"))
-        })?;
+    pub fn start(mars: &Mars, chain_id: &str, download: &Download) -> Result<Self, Error> {
+        let folder = tempfile::tempdir()
+            .map_err(|error| Error::config(format!("there is no temporary folder for the code: {error}")))?;
         let genesis = Genesis {
             time: 0,
             initial_height: download.height,
-            ..Genesis::new(chain_id, view.prefix(), "uxms")
+            ..Genesis::new(chain_id, mars.prefix(), "uxms")
         };
         let chain = mars_node::Chain::new(genesis, folder.path(), Box::new(Memory), Retention::default())
-            .map_err(InspectError::internal)?;
+            .map_err(Error::internal)?;
         let codes: Vec<&[u8]> = download.codes.values().map(|code| code.wasm.as_slice()).collect();
         chain.app().vm.store_all(&codes).map_err(|(code, error)| {
             let checksum = hex::encode(mars_client::tx::wasm::checksum(code));
-            InspectError::config(format!(
-                "the code with checksum {checksum} cannot be compiled here: {error}"
-            ))
+            Error::config(format!("the code with checksum {checksum} cannot be compiled here: {error}"))
         })?;
         let queries = Queries { reader: chain.reader(), height: download.height };
         let client = Chain::in_process("memory://copy", Arc::new(queries));
-        let mut replica = Self { view: view.on(client.clone()), client, chain, _compiled: folder };
+        let mut replica = Self { mars: mars.on(client), chain, _compiled: folder };
         replica.mine(1, download.time)?;
         replica.edit(|ctx| import(ctx, download))?;
         Ok(replica)
@@ -73,12 +67,12 @@ impl Replica {
     }
 
     /// Adds empty blocks at `time`, or now if that has passed.
-    pub fn mine(&mut self, blocks: u64, time: u64) -> Result<(), InspectError> {
+    pub fn mine(&mut self, blocks: u64, time: u64) -> Result<(), Error> {
         let start = time.saturating_mul(NANOS_PER_SECOND).max(self.chain.reader().time().0);
         for block in 1..=blocks {
-            self.chain.make_block(vec![], start.saturating_add(block)).map_err(InspectError::internal)?;
+            self.chain.make_block(vec![], start.saturating_add(block)).map_err(Error::internal)?;
         }
-        self.chain.commit_blocks().map(drop).map_err(InspectError::internal)
+        self.chain.commit_blocks().map(drop).map_err(Error::internal)
     }
 
     pub fn snapshot(&self) -> Snapshot {
@@ -86,28 +80,20 @@ impl Replica {
     }
 
     /// Also fails if this computer has failed since the start, so that a full disk never passes for a refusal.
-    pub fn revert(&mut self, snapshot: &Snapshot) -> Result<(), InspectError> {
-        self.chain.revert(snapshot).map_err(InspectError::internal)
+    pub fn revert(&mut self, snapshot: &Snapshot) -> Result<(), Error> {
+        self.chain.revert(snapshot).map_err(Error::internal)
     }
 
     /// Changes the state, or nothing if `change` fails.
-    pub fn edit<T>(
-        &mut self,
-        change: impl FnOnce(&Ctx) -> Result<T, mars_node::Error>,
-    ) -> Result<T, InspectError> {
-        self.chain.edit(change).map_err(InspectError::internal)?.map_err(|error| {
+    pub fn edit<T>(&mut self, change: impl FnOnce(&Ctx) -> Result<T, mars_node::Error>) -> Result<T, Error> {
+        self.chain.edit(change).map_err(Error::internal)?.map_err(|error| {
             let AbciError { codespace, code, log } = error.abci();
             Error::Rejected(Refused { codespace, code, log }).into()
         })
     }
 
     /// Writes a key of a contract's storage, or deletes it.
-    pub fn set_state(
-        &mut self,
-        contract: &str,
-        key: &[u8],
-        value: Option<Value>,
-    ) -> Result<(), InspectError> {
+    pub fn set_state(&mut self, contract: &str, key: &[u8], value: Option<Value>) -> Result<(), Error> {
         self.edit(|ctx| {
             let store = keeper::contract_store(ctx, &ctx.address(contract)?);
             value.map_or_else(|| store.delete(key), |value| store.set(key, value.to_string().as_bytes()))
@@ -115,12 +101,7 @@ impl Replica {
     }
 
     /// A token's supply stays, as if a holder had paid.
-    pub fn set_balance(
-        &mut self,
-        account: &str,
-        asset: &AssetUnchecked,
-        amount: u128,
-    ) -> Result<(), InspectError> {
+    pub fn set_balance(&mut self, account: &str, asset: &AssetUnchecked, amount: u128) -> Result<(), Error> {
         match asset {
             AssetUnchecked::Native(denom) => {
                 self.edit(|ctx| bank::overwrite(ctx, &ctx.address(account)?, &coin::Coin::new(denom, amount)))
@@ -140,7 +121,7 @@ impl Replica {
         (asset, amount): (&AssetUnchecked, u128),
         contract: String,
         msg: &Value,
-    ) -> Result<CosmosMsg, InspectError> {
+    ) -> Result<CosmosMsg, Error> {
         self.set_balance(sender, asset, amount)?;
         match asset {
             AssetUnchecked::Native(denom) => execute(contract, msg, vec![Coin::new(amount, denom)]),
@@ -156,8 +137,8 @@ impl Replica {
         sender: &str,
         message: &CosmosMsg,
         recorder: Option<Recorder>,
-    ) -> Result<Vec<Event>, InspectError> {
-        let message = serde_json::from_str(&json_of(message)?.to_string()).map_err(InspectError::internal)?;
+    ) -> Result<Vec<Event>, Error> {
+        let message = serde_json::from_str(&json_of(message)?.to_string()).map_err(Error::internal)?;
         let tx =
             TxInfo { bytes: Arc::default(), hash: [0; 32], counter: Some(0), loaded: LoadedCodes::default() };
         self.edit(|ctx| {
@@ -172,52 +153,35 @@ impl Replica {
         contract: &str,
         query: &Value,
         recorder: Recorder,
-    ) -> Result<Value, InspectError> {
+    ) -> Result<Value, Error> {
         let response = self.edit(|ctx| {
             let ctx = Ctx { recorder: Some(recorder), ..ctx.clone() };
             keeper::query_smart_limited(&ctx, &ctx.address(contract)?, query.to_string().as_bytes())
         })?;
-        serde_json::from_slice(&response).map_err(InspectError::internal)
+        serde_json::from_slice(&response).map_err(Error::internal)
     }
 
     /// Calls the contract with this name in the network file.
-    pub fn call(
-        &mut self,
-        sender: &str,
-        name: &str,
-        msg: &impl Serialize,
-    ) -> Result<Vec<Event>, InspectError> {
+    pub fn call(&mut self, sender: &str, name: &str, msg: &impl Serialize) -> Result<Vec<Event>, Error> {
         self.send(sender, &execute(self.address(name)?, msg, vec![])?, None)
     }
 
-    pub async fn ask<T: DeserializeOwned>(
-        &self,
-        name: &str,
-        query: &impl Serialize,
-    ) -> Result<T, InspectError> {
-        ask(&self.view, &self.client, name, query).await
-    }
-
-    pub fn address(&self, name: &str) -> Result<String, InspectError> {
-        Ok(self.view.network()?.contract(name)?.address.clone())
+    pub fn address(&self, name: &str) -> Result<String, Error> {
+        Ok(self.mars.contract(name)?.to_string())
     }
 
     /// USDM and XMS.
-    pub fn tokens(&self) -> Result<[AssetUnchecked; 2], InspectError> {
+    pub fn tokens(&self) -> Result<[AssetUnchecked; 2], Error> {
         Ok([self.address("usdm")?, self.address("xms")?].map(AssetUnchecked::Cw20))
     }
 
     /// An account that has never used the protocol.
     pub fn newcomer(&self) -> String {
-        address::encode(self.view.prefix(), &address::module("newcomer of a rehearsal"))
+        address::encode(self.mars.prefix(), &address::module("newcomer of a rehearsal"))
     }
 }
 
-pub fn execute(
-    contract_addr: String,
-    msg: &impl Serialize,
-    funds: Vec<Coin>,
-) -> Result<CosmosMsg, InspectError> {
+pub fn execute(contract_addr: String, msg: &impl Serialize, funds: Vec<Coin>) -> Result<CosmosMsg, Error> {
     Ok(WasmMsg::Execute { contract_addr, msg: json_of(msg)?.to_string().into_bytes().into(), funds }.into())
 }
 

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Addr, Decimal};
+use mars_client::Mars;
 use mars_client::statement::Payment;
 use mars_deploy::releases::VERSION;
 use mars_format::figures::{count, length, utc};
-use mars_inspect::NetworkView;
 use mars_inspect::describe::quoted;
 use mars_inspect::describe::text::{indented, one_line};
 use serde::Serialize;
@@ -74,17 +74,17 @@ impl Report {
         self.conclusion().0
     }
 
-    pub fn text(&self, view: &NetworkView) -> String {
-        format!("{}{}", self.conclusion().1, self.body(view, plain))
+    pub fn text(&self, mars: &Mars) -> String {
+        format!("{}{}", self.conclusion().1, self.body(mars, plain))
     }
 
     /// For a forum.
-    pub fn markdown(&self, view: &NetworkView) -> String {
-        format!("**{}**{}", self.conclusion().1, self.body(view, markdown))
+    pub fn markdown(&self, mars: &Mars) -> String {
+        format!("**{}**{}", self.conclusion().1, self.body(mars, markdown))
     }
 
-    fn body(&self, view: &NetworkView, write: fn(Section) -> String) -> String {
-        self.sections(view).into_iter().filter(|(_, lines)| !lines.is_empty()).map(write).collect()
+    fn body(&self, mars: &Mars, write: fn(Section) -> String) -> String {
+        self.sections(mars).into_iter().filter(|(_, lines)| !lines.is_empty()).map(write).collect()
     }
 
     /// The verdict, and a sentence that says it.
@@ -107,7 +107,7 @@ impl Report {
         }
     }
 
-    fn sections(&self, view: &NetworkView) -> [Section; 8] {
+    fn sections(&self, mars: &Mars) -> [Section; 8] {
         let Self { chain_id, height, .. } = self;
         let lines = |findings: &[Finding]| findings.iter().map(Finding::line).collect();
         let proposal = self.proposal.map_or("FILE".into(), |id| id.to_string());
@@ -136,7 +136,7 @@ impl Report {
             ("Not rehearsed", lines(&self.not_rehearsed)),
             (
                 "Payments",
-                self.payments.iter().map(|payment| mars_inspect::payments::text(view, payment)).collect(),
+                self.payments.iter().map(|payment| mars_inspect::payments::text(mars, payment)).collect(),
             ),
             ("Changes, without → with the proposal", lines(&self.changes)),
             ("Messages", self.would_do.clone()),

@@ -2,9 +2,9 @@
 
 use cosmwasm_std::Uint128;
 use cw20::Cw20ExecuteMsg;
-use mars_client::contracts::decode::{Example, Form};
+use mars_client::Error;
+use mars_client::protocol::decode::{Example, Form};
 use mars_client::tx::message::name_of;
-use mars_inspect::InspectError;
 use mars_node::Event;
 use mars_node::dev::Recorder;
 use mars_types::{AssetUnchecked, Contract};
@@ -36,7 +36,7 @@ pub enum Funds {
 }
 
 /// The values for a request that is about no record.
-pub fn plain(replica: &Replica, account: String) -> Result<Example, InspectError> {
+pub fn plain(replica: &Replica, account: String) -> Result<Example, Error> {
     let asset = AssetUnchecked::Cw20(replica.address("xms")?);
     Ok(Example { account, asset, number: 1, text: "example".into() })
 }
@@ -82,7 +82,7 @@ impl Request {
         replica: &mut Replica,
         contract: &str,
         recorder: Option<Recorder>,
-    ) -> Result<Vec<Event>, InspectError> {
+    ) -> Result<Vec<Event>, Error> {
         let Self { sender, body, funds, .. } = self;
         if *funds == Funds::Allowance {
             for name in ["usdm", "xms"] {

@@ -3,8 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use mars_client::Error;
 use mars_client::network::names::DAO;
-use mars_inspect::InspectError;
+use mars_format::refusal::Readable;
+use mars_format::subject::Subject;
 use mars_node::Snapshot;
 use mars_node::dev::Recorder;
 use mars_types::Contract;
@@ -59,12 +61,12 @@ pub async fn check(
     download: &Download,
     sent: &[Sent],
     progress: &Progress<'_>,
-) -> Result<(), InspectError> {
+) -> Result<(), Error> {
     let end = replica.snapshot();
     for migration in sent {
         let events = migration.events.iter().filter(|event| event.kind == "migrate");
         for address in events.filter_map(|event| attribute(event, "_contract_address")) {
-            let name = replica.view.name(address);
+            let name = replica.mars.name(address);
             let (contract, subject) = (Contract::from_key(&name), format!("the new code of {name}"));
             if contract.is_none_or(|contract| BEYOND_THE_COPY.contains(&contract)) {
                 report
@@ -84,12 +86,7 @@ pub async fn check(
 }
 
 impl Upgrade<'_> {
-    async fn check(
-        &self,
-        report: &mut Report,
-        replica: &mut Replica,
-        end: &Snapshot,
-    ) -> Result<(), InspectError> {
+    async fn check(&self, report: &mut Report, replica: &mut Replica, end: &Snapshot) -> Result<(), Error> {
         let [mut before, mut after, mut end] = [&self.migration.before, &self.migration.after, end]
             .map(|state| Side { state, read: BTreeSet::new() });
         let mut found = BTreeMap::<String, BTreeSet<Difference>>::new();
@@ -112,7 +109,7 @@ impl Upgrade<'_> {
         for (name, key) in &self.samples {
             let is_read = after.read.contains(name) || end.read.contains(name);
             // The migration may have moved them.
-            if is_read || replica.client.raw(self.address, key).await?.is_empty() {
+            if is_read || replica.mars.chain().raw(self.address, key).await?.is_empty() {
                 continue;
             }
             let subject = format!("{}, the records {name:?}", self.subject);
@@ -127,29 +124,24 @@ impl Upgrade<'_> {
         Ok(())
     }
 
-    fn send(
-        &self,
-        replica: &mut Replica,
-        trial: &Trial,
-        side: &mut Side<'_>,
-    ) -> Result<Response, InspectError> {
+    fn send(&self, replica: &mut Replica, trial: &Trial, side: &mut Side<'_>) -> Result<Response, Error> {
         replica.revert(side.state)?;
         let recorder = Recorder::default();
         let response = match trial {
             Trial::Query(query) => replica.traced_query(self.address, query, recorder.clone()),
             Trial::Message(request) => request
                 .send(replica, self.address, Some(recorder.clone()))
-                .map(|events| json!({"pays": paid_in(&replica.view, &events)})),
+                .map(|events| json!({"pays": paid_in(&replica.mars, &events)})),
         };
         side.read.extend(records::read_in(&recorder.steps(), self.address));
-        Ok(response.map_err(|failure| failure.text_in(&replica.view)))
+        Ok(response.map_err(|failure| failure.text_in(&replica.mars, &Subject::default())))
     }
 
     /// Each with its subject. A sample without an account is tried by the DAO.
-    fn trials(&self, replica: &Replica) -> Result<Vec<(String, Trial)>, InspectError> {
+    fn trials(&self, replica: &Replica) -> Result<Vec<(String, Trial)>, Error> {
         let (plain, tokens) = (requests::plain(replica, replica.address(DAO)?)?, replica.tokens()?);
         let (mut queries, mut messages) = (BTreeMap::new(), BTreeMap::new());
-        let examples = self.samples.values().map(|key| records::example(key, &plain, replica.view.prefix()));
+        let examples = self.samples.values().map(|key| records::example(key, &plain, replica.mars.prefix()));
         for example in examples.collect::<BTreeSet<_>>() {
             queries.extend(example.queries(self.contract).into_iter().map(|it| (it.to_string(), it)));
             messages

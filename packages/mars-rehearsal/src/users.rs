@@ -4,11 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{CosmosMsg, Uint128};
-use mars_client::contracts::pools;
 use mars_client::io::json::json_of;
+use mars_client::protocol::pools;
 use mars_client::tx::message::name_of;
+use mars_client::{Error, Mars};
+use mars_format::refusal::Readable;
+use mars_format::subject::Subject;
 use mars_inspect::describe::values::{amount, word};
-use mars_inspect::{InspectError, NetworkView};
 use mars_node::Snapshot;
 use mars_types::{AssetUnchecked, Contract, RefusalCode};
 
@@ -60,14 +62,14 @@ impl Users {
         download: &Download,
         crossing: &Snapshot,
         proposal: Option<u64>,
-    ) -> Result<Self, InspectError> {
+    ) -> Result<Self, Error> {
         let (end, mut working, mut refused) = (replica.snapshot(), vec![], BTreeMap::new());
         let assets = assets(replica).await?;
         let plain = requests::plain(replica, replica.newcomer())?;
         for (address, instance) in &download.contracts {
-            let Some(contract) = Contract::from_key(&replica.view.name(address)) else { continue };
+            let Some(contract) = Contract::from_key(&replica.mars.name(address)) else { continue };
             let is_user = |account: &str| !download.contracts.contains_key(account);
-            let holders = records::holders(&instance.state, &plain, replica.view.prefix(), is_user);
+            let holders = records::holders(&instance.state, &plain, replica.mars.prefix(), is_user);
             let all = [&plain].into_iter().chain(&holders).flat_map(|it| Request::all(contract, it, &assets));
             // The copy has executed the proposal's messages, but its DAO does not know that.
             let is_own_proposal = |request: &Request| {
@@ -91,31 +93,31 @@ impl Users {
     /// Names the messages that neither this nor a probe could compare, for each contract that the proposal mentions.
     pub fn admit_gaps(
         &self,
-        view: &NetworkView,
+        mars: &Mars,
         messages: &[CosmosMsg],
         probed: &Served,
         report: &mut Report,
-    ) -> Result<(), InspectError> {
+    ) -> Result<(), Error> {
         let mut mentions = Mentions::default();
-        mentions.add(view.prefix(), &json_of(&messages)?);
+        mentions.add(mars.prefix(), &json_of(&messages)?);
         for (contract, names) in &self.refused {
             let is_untried = |name: &&str| !probed.contains(&(contract.clone(), (*name).into()));
             let names = Vec::from_iter(names.iter().map(String::as_str).filter(is_untried)).join(", ");
             if mentions.addresses.contains(contract) && !names.is_empty() {
                 let found = format!("no working request was found for {names}, so they were not compared");
-                report.assumptions.push(Finding::new(view.name(contract), found));
+                report.assumptions.push(Finding::new(mars.name(contract), found));
             }
         }
         Ok(())
     }
 
     /// The copy must be at the end of the days with the proposal. Reports each kind of message once, at its worst.
-    pub fn compare(&self, replica: &mut Replica, report: &mut Report) -> Result<(), InspectError> {
+    pub fn compare(&self, replica: &mut Replica, report: &mut Report) -> Result<(), Error> {
         let (end, mut warnings, mut changes) = (replica.snapshot(), BTreeMap::new(), BTreeMap::new());
         for working @ Working { contract, request, paid, .. } in &self.working {
             let outcome = attempt(replica, &end, contract, request)?;
-            let view = &replica.view;
-            let kind = format!("{}, {}", view.name(contract), request.subject);
+            let mars = &replica.mars;
+            let kind = format!("{}, {}", mars.name(contract), request.subject);
             report.tried.insert(kind.clone());
             let subject = match request.sender == replica.newcomer() {
                 true => kind.clone(),
@@ -123,7 +125,7 @@ impl Users {
             };
             let (list, finding) = match outcome {
                 Err(failure) => {
-                    let refusal = format!("refused: {}", failure.text_in(view));
+                    let refusal = format!("refused: {}", failure.text_in(mars, &Subject::default()));
                     // A new fee is a changed payment.
                     let asks_for_funds = request.funds == Funds::None
                         && matches!(code(&failure), Some(RefusalCode::WrongFunds | RefusalCode::Allowance));
@@ -133,7 +135,7 @@ impl Users {
                 Ok(new) if new.beyond(paid).chain(paid.beyond(&new)).next().is_none() => continue,
                 Ok(new) => {
                     let [before, after] = [(paid, &new), (&new, paid)]
-                        .map(|(side, other)| side.text_beyond(other, view, &request.sender));
+                        .map(|(side, other)| side.text_beyond(other, mars, &request.sender));
                     match working.harm(&new) {
                         Some(harm) => {
                             (&mut warnings, Finding::change(&subject, &before, &format!("{after}; {harm}")))
@@ -160,7 +162,7 @@ impl Working {
         state: &Snapshot,
         contract: &str,
         assets: &[AssetUnchecked],
-    ) -> Result<(Vec<Self>, BTreeSet<String>), InspectError> {
+    ) -> Result<(Vec<Self>, BTreeSet<String>), Error> {
         let (mut working, mut seen, mut privileged) = (vec![], BTreeSet::new(), BTreeSet::new());
         // Only a token sends `receive`, and it carries the hooks.
         requests.retain(|request| name_of(&request.body) != Some("receive"));
@@ -239,13 +241,13 @@ impl Paid {
             .filter(move |(flow, own)| other.0.get(flow).is_none_or(|it| differs(own.u128(), it.u128())))
     }
 
-    fn text_beyond(&self, other: &Self, view: &NetworkView, sender: &str) -> String {
+    fn text_beyond(&self, other: &Self, mars: &Mars, sender: &str) -> String {
         let text = |(Flow { asset, to, .. }, total): (&Flow, &Uint128)| {
-            let total = amount(view, asset, *total);
+            let total = amount(mars, asset, *total);
             match to.as_deref() {
                 None => format!("{total} burned"),
                 Some(to) if to == sender => format!("{total} to the sender"),
-                Some(to) => format!("{total} to {}", word(view, to)),
+                Some(to) => format!("{total} to {}", word(mars, to)),
             }
         };
         let texts: Vec<String> = self.beyond(other).map(text).collect();
@@ -253,9 +255,8 @@ impl Paid {
     }
 }
 
-fn code(failure: &InspectError) -> Option<RefusalCode> {
-    let InspectError::Client(error) = failure else { return None };
-    Some(error.refused()?.refusal()?.code)
+fn code(failure: &Error) -> Option<RefusalCode> {
+    Some(failure.refused()?.refusal()?.code)
 }
 
 /// The inner error is the request's refusal.
@@ -264,11 +265,11 @@ fn attempt(
     state: &Snapshot,
     contract: &str,
     request: &Request,
-) -> Result<Result<Paid, InspectError>, InspectError> {
+) -> Result<Result<Paid, Error>, Error> {
     replica.revert(state)?;
     Ok(request.send(replica, contract, None).map(|events| {
         let mut totals = BTreeMap::<Flow, Uint128>::new();
-        for payment in paid_in(&replica.view, &events) {
+        for payment in paid_in(&replica.mars, &events) {
             let (amount, is_from_sender) = (payment.units(), payment.from.as_ref() == Some(&request.sender));
             let total =
                 totals.entry(Flow { asset: payment.asset, to: payment.to, is_from_sender }).or_default();
@@ -279,10 +280,10 @@ fn attempt(
 }
 
 /// USDM, XMS, the other assets of the network file, and the LP tokens of known pools.
-async fn assets(replica: &Replica) -> Result<Vec<AssetUnchecked>, InspectError> {
-    let pools = pools::known(&replica.client, replica.view.network()?, &[]).await.unwrap_or_default();
+async fn assets(replica: &Replica) -> Result<Vec<AssetUnchecked>, Error> {
+    let pools = pools::known(&replica.mars, &[]).await.unwrap_or_default();
     let mut assets = BTreeSet::from(replica.tokens()?);
-    assets.extend(replica.view.file_assets().iter().map(AssetUnchecked::from));
+    assets.extend(replica.mars.file_assets().iter().map(AssetUnchecked::from));
     assets.extend(pools.iter().map(|pool| AssetUnchecked::cw20(&pool.lp_token)));
     Ok(assets.into_iter().collect())
 }

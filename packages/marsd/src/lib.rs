@@ -60,7 +60,7 @@ pub async fn run(app_files: mars_devnet::app::AppFiles) -> ExitCode {
         Err(failure) => failure,
     };
     let context = context.into_inner().or_else(|| Context::new(globals).ok());
-    failure.print(style, context.as_deref());
+    failure.print(style, context.as_ref().map(|context| (&**context, &*context.subject)));
     ExitCode::from(failure.exit_code())
 }
 

@@ -12,8 +12,7 @@ use prost::Message;
 use crate::chain::governance::{DISABLED_MESSAGES, Proposal, spends};
 use crate::chain::{Chain, Simulation};
 use crate::io::text::escaped;
-use crate::network::Network;
-use crate::{Error, Result, tx};
+use crate::{Error, Mars, Result, tx};
 
 /// The type of the node's event. Those of contracts start with `wasm`, so none can forge it.
 const EVENT: &str = "outlook";
@@ -65,8 +64,8 @@ pub enum Gap {
 
 impl HealthCheck {
     /// Never fails, so that nobody can hide a proposal by making its simulation fail.
-    pub async fn of(chain: &Chain, network: Option<&Network>, proposal: &Proposal) -> Self {
-        let address = |name: &str| Some(network?.contract(name).ok()?.address.as_str());
+    pub async fn of(mars: &Mars, proposal: &Proposal) -> Self {
+        let (chain, address) = (mars.chain(), |name: &str| mars.contract(name).ok());
         let memo = format!("{EVENT}:{}", address(BOND).unwrap_or_default());
         let (mut health_check, untried) = Self::simulated(chain, proposal, &memo).await;
         health_check.obstacles.extend(evident(proposal, &untried));

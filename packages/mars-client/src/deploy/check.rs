@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use super::file::ContractSpec;
 use super::placeholder;
-use crate::contracts::decode;
+use crate::protocol::decode;
 use crate::{Error, Result};
 
 /// Checks the instantiate message of a contract of the protocol, which is identified by its wasm file. Other

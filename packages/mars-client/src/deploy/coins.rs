@@ -8,7 +8,7 @@ use mars_types::token::{MIN_COIN_SUPPLY, XMS_SUPPLY};
 use super::file::ContractSpec;
 use super::funds::units;
 use crate::chain::Chain;
-use crate::contracts::older;
+use crate::protocol::older;
 use crate::{Error, Result};
 
 /// The field of a token's instantiate message that names its coin.

@@ -7,8 +7,7 @@ use cosmrs::proto::cosmwasm::wasm::v1::ContractInfo;
 use super::file::ContractSpec;
 use super::unless_unsupported;
 use crate::chain::Chain;
-use crate::network::Network;
-use crate::{Error, Kind, Result};
+use crate::{Error, Kind, Mars, Result};
 
 /// A contract on the chain.
 #[derive(Debug, Clone)]
@@ -21,25 +20,24 @@ pub(super) struct Existing {
 /// If nothing is found, the network file may have been lost, so the deployer's contracts are matched by their
 /// labels.
 pub(super) async fn find(
-    chain: &Chain,
-    network: &Network,
+    mars: &Mars,
     specs: &[ContractSpec],
     predicted: &[&str],
     deployer: &str,
 ) -> Result<Vec<Option<Existing>>> {
     let mut found = Vec::with_capacity(specs.len());
     for (spec, predicted) in specs.iter().zip(predicted) {
-        let listed = match network.mars.contracts.get(&spec.name) {
-            Some(contract) => at(chain, &contract.address).await?,
+        let listed = match mars.network().mars.contracts.get(&spec.name) {
+            Some(contract) => at(mars.chain(), &contract.address).await?,
             None => None,
         };
         found.push(match listed {
             Some(existing) => Some(existing),
-            None => at(chain, predicted).await?,
+            None => at(mars.chain(), predicted).await?,
         });
     }
     if found.iter().all(Option::is_none) {
-        return by_labels(specs, created_by(chain, deployer).await?);
+        return by_labels(specs, created_by(mars.chain(), deployer).await?);
     }
     Ok(found)
 }

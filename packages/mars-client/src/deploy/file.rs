@@ -217,7 +217,7 @@ pub struct SourceSpec {
     /// Feeder accounts.
     pub feeders: Option<Vec<String>>,
     /// Rules for the feeders, by default those of the oracle.
-    #[serde(default, deserialize_with = "crate::contracts::decode::strictly")]
+    #[serde(default, deserialize_with = "crate::protocol::decode::strictly")]
     pub rules: Option<FeederRules>,
     /// Pools in this file whose average prices are used.
     pub pools: Option<Vec<String>>,

@@ -39,11 +39,9 @@ use cosmrs::AccountId;
 use cosmrs::proto::cosmwasm::wasm::v1::{AccessConfig, AccessType, CodeInfoResponse};
 use sha2::{Digest, Sha256};
 
-use crate::chain::Chain;
 use crate::io::substitution::{substitute, substitute_all};
-use crate::network::Network;
 use crate::tx::wasm;
-use crate::{Error, Kind, Result};
+use crate::{Error, Kind, Mars, Result};
 
 pub use file::{
     AssetSpec, BondSpec, CodeSpec, ContractSpec, Deployment, FarmSpec, PoolSpec, PositionSpec,
@@ -60,19 +58,14 @@ pub type Accounts<'a> = dyn Fn(&str) -> Result<String> + Sync + 'a;
 
 impl Deployment {
     /// Compares the file with the chain, without changing anything.
-    pub async fn plan(&self, chain: &Chain, network: &Network, accounts: &Accounts<'_>) -> Result<Plan> {
-        planner::plan(self, chain, network, accounts, false).await
+    pub async fn plan(&self, mars: &Mars, accounts: &Accounts<'_>) -> Result<Plan> {
+        planner::plan(self, mars, accounts, false).await
     }
 
     /// Like [`Deployment::plan`], but plans new contracts if the file has changed since the existing ones
     /// were created, regardless of their funds.
-    pub async fn plan_new_contracts(
-        &self,
-        chain: &Chain,
-        network: &Network,
-        accounts: &Accounts<'_>,
-    ) -> Result<Plan> {
-        planner::plan(self, chain, network, accounts, true).await
+    pub async fn plan_new_contracts(&self, mars: &Mars, accounts: &Accounts<'_>) -> Result<Plan> {
+        planner::plan(self, mars, accounts, true).await
     }
 
     fn load_codes(&self) -> Result<Vec<CompiledCode>> {

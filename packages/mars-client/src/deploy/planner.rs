@@ -19,13 +19,13 @@ use super::{
     usable_codes,
 };
 use crate::chain::Chain;
-use crate::contracts::older::MIGRATED_TOGETHER;
-use crate::contracts::{guardian, older};
 use crate::interchain::hyperlane;
 use crate::network::amount::Amount;
 use crate::network::{self, Asset, Network};
 use crate::proposal::backing_settings::Backing;
-use crate::{Error, Result};
+use crate::protocol::older::MIGRATED_TOGETHER;
+use crate::protocol::{guardian, older};
+use crate::{Error, Mars, Result};
 
 const ATTEMPTS: usize = 3;
 
@@ -33,17 +33,15 @@ const ATTEMPTS: usize = 3;
 /// lagging node had not seen. Otherwise its steps would be paid for twice.
 pub(super) async fn plan(
     file: &Deployment,
-    chain: &Chain,
-    network: &Network,
+    mars: &Mars,
     accounts: &Accounts<'_>,
     new_contracts: bool,
 ) -> Result<Plan> {
     let deployer = accounts(&file.deployer)?;
     for _ in 0..ATTEMPTS {
-        let before = sequence(chain, &deployer).await?;
-        let plan =
-            Planner::new(file.clone(), chain, network, accounts, new_contracts).await?.plan(before).await;
-        if sequence(chain, &deployer).await? == before {
+        let before = sequence(mars.chain(), &deployer).await?;
+        let plan = Planner::new(file.clone(), mars, accounts, new_contracts).await?.plan(before).await;
+        if sequence(mars.chain(), &deployer).await? == before {
             return plan;
         }
     }
@@ -83,8 +81,7 @@ struct Entry {
 
 /// A file whose contracts have been looked up on a chain.
 struct Planner<'a> {
-    chain: &'a Chain,
-    network: &'a Network,
+    mars: &'a Mars,
     accounts: &'a Accounts<'a>,
     file: Deployment,
     deployer: String,
@@ -104,26 +101,24 @@ impl<'a> Planner<'a> {
     /// With `new_contracts`, only those at the addresses that follow from this very file count as existing.
     async fn new(
         file: Deployment,
-        chain: &'a Chain,
-        network: &'a Network,
+        mars: &'a Mars,
         accounts: &'a Accounts<'a>,
         new_contracts: bool,
     ) -> Result<Self> {
         let deployment = &file;
         let deployer = accounts(&deployment.deployer)?;
-        let stored = chain.codes().await?;
+        let stored = mars.chain().codes().await?;
         let checksums: BTreeMap<u64, String> =
             stored.iter().map(|code| (code.code_id, hex::encode(&code.data_hash))).collect();
         let compiled = deployment.load_codes()?;
-        let planned =
-            deployment.plan_contracts(&compiled, &deployer, &|name| external(name, network, accounts))?;
+        let planned = deployment
+            .plan_contracts(&compiled, &deployer, &|name| external(name, mars.network(), accounts))?;
         let predicted: Vec<&str> = planned.iter().map(|contract| contract.address.as_str()).collect();
         let (existing, former) = match new_contracts {
-            true => (existing::at_each(chain, &predicted).await?, replaced(chain, network, &planned).await?),
-            false => (
-                existing::find(chain, network, &deployment.contracts, &predicted, &deployer).await?,
-                BTreeMap::new(),
-            ),
+            true => (existing::at_each(mars.chain(), &predicted).await?, replaced(mars, &planned).await?),
+            false => {
+                (existing::find(mars, &deployment.contracts, &predicted, &deployer).await?, BTreeMap::new())
+            }
         };
         let mut entries = vec![];
         for ((mut planned, code), existing) in planned.into_iter().zip(compiled).zip(existing) {
@@ -135,19 +130,7 @@ impl<'a> Planner<'a> {
             entries.push(Entry { planned, code, existing });
         }
         let (codes, omitted, warnings) = (usable_codes(stored, &deployer), vec![], vec![]);
-        Ok(Self {
-            chain,
-            network,
-            accounts,
-            file,
-            deployer,
-            entries,
-            checksums,
-            codes,
-            former,
-            omitted,
-            warnings,
-        })
+        Ok(Self { mars, accounts, file, deployer, entries, checksums, codes, former, omitted, warnings })
     }
 
     async fn plan(mut self, sequence: Option<u64>) -> Result<Plan> {
@@ -161,14 +144,14 @@ impl<'a> Planner<'a> {
         for spec in &deployment.codes {
             let code = deployment.load_code(&spec.name, &spec.wasm)?;
             if !self.codes.contains_key(&code.checksum) {
-                requirements::check_open_instantiation(self.chain, &spec.name).await?;
+                requirements::check_open_instantiation(self.mars.chain(), &spec.name).await?;
             }
             self.store(&mut uploads, &spec.wasm, &code);
             named_codes.insert(spec.name.clone(), code.checksum);
         }
         let resolve = |name: &str| self.resolve(name);
         // A file that only adds contracts, such as the bridge's, does not list the DAO.
-        let listed_dao = || Some(self.network.contract(deployment.dao()).ok()?.address.as_str());
+        let listed_dao = || Some(self.mars.network().contract(deployment.dao()).ok()?.address.as_str());
         let dao = self.address(deployment.dao()).or_else(listed_dao);
         let mut owners = Owners::new(&self.deployer, dao);
         let (mut changes, mut instances) = (Changes::default(), vec![]);
@@ -180,11 +163,11 @@ impl<'a> Planner<'a> {
             }
             let msg = substitute_all(&init, &resolve)?;
             if let Some(existing) = existing {
-                owners.query(self.chain, &spec.name, &existing.address).await?;
+                owners.query(self.mars.chain(), &spec.name, &existing.address).await?;
                 let file =
                     ResolvedContract { spec, checksum: &code.checksum, admin: admin.as_deref(), msg: &msg };
                 let codes = Codes { named: &named_codes, checksums: &self.checksums };
-                if file.compare(self.chain, existing, &codes, &owners, &mut changes).await? {
+                if file.compare(self.mars.chain(), existing, &codes, &owners, &mut changes).await? {
                     self.store(&mut uploads, &spec.wasm, code);
                 }
             } else {
@@ -192,7 +175,7 @@ impl<'a> Planner<'a> {
                 if spec.kind() == Some(Contract::Hyperlane) {
                     self.check_locked_coin(&msg)?;
                 }
-                let written = check::written_addresses(spec, &self.network.bech32_prefix)?;
+                let written = check::written_addresses(spec, &self.mars.network().bech32_prefix)?;
                 self.store(&mut uploads, &spec.wasm, code);
                 let (name, label) = (spec.name.clone(), spec.label.clone());
                 let (checksum, salt) = (code.checksum.clone(), planned.salt.clone());
@@ -200,14 +183,14 @@ impl<'a> Planner<'a> {
             }
         }
 
-        let mut known = self.network.clone();
+        let mut known = self.mars.network().clone();
         tokens.iter().cloned().for_each(|token| known.put_asset(token));
         let contracts: Vec<PlannedContract> =
             self.entries.iter().map(|entry| entry.planned.clone()).collect();
         let planner = SetupPlanner {
-            chain: self.chain,
+            chain: self.mars.chain(),
             deployer: &self.deployer,
-            is_for_tests: safety::is_for_tests(self.network),
+            is_for_tests: safety::is_for_tests(self.mars.network()),
             assets: &known.assets,
             addresses: contracts.iter().map(|contract| (&*contract.name, &*contract.address)).collect(),
             new: instances.iter().map(|instance| instance.name.as_str()).collect(),
@@ -261,7 +244,7 @@ impl<'a> Planner<'a> {
         match self.address(name) {
             Some(address) => Ok(address.into()),
             None if placeholder::is_late(name) => Ok(format!("${{{name}}}")),
-            None => external(name, self.network, self.accounts),
+            None => external(name, self.mars.network(), self.accounts),
         }
     }
 
@@ -288,7 +271,7 @@ impl<'a> Planner<'a> {
             let reserve = reserve.as_ref().filter(|reserve| reserve.asset.cw20_address() == Some(address));
             let keep = reserve.map_or(Uint128::zero(), |reserve| reserve.value);
             let existing = entry.existing.is_some().then_some(address);
-            match coins::find(self.chain, &self.deployer, spec, existing, denom, keep).await? {
+            match coins::find(self.mars.chain(), &self.deployer, spec, existing, denom, keep).await? {
                 Ok(coin) => found.push(coin),
                 Err(obstacle) => obstacles.push(obstacle),
             }
@@ -300,7 +283,7 @@ impl<'a> Planner<'a> {
         if self.file.bond.is_some() {
             return Err(Error::Config(format!("[bond] needs the coins of the Mars chain, but {reasons}")));
         }
-        if !coins::are_dispensable(&found, &obstacles, safety::is_for_tests(self.network)) {
+        if !coins::are_dispensable(&found, &obstacles, safety::is_for_tests(self.mars.network())) {
             return Err(Error::Config(format!(
                 "the coins of the deployment file cannot be opened: {reasons}"
             )));
@@ -329,8 +312,8 @@ impl<'a> Planner<'a> {
     async fn review(&self) -> Result<Vec<String>> {
         let new: Vec<&ContractSpec> =
             self.contracts().filter(|(_, entry)| entry.existing.is_none()).map(|(spec, _)| spec).collect();
-        let mut warnings = requirements::check(self.chain, &self.deployer, &new).await?;
-        warnings.extend(safety::review(&self.file, &new, self.network)?);
+        let mut warnings = requirements::check(self.mars.chain(), &self.deployer, &new).await?;
+        warnings.extend(safety::review(&self.file, &new, self.mars.network())?);
         self.require_reserve_limits().await?;
         Ok(warnings)
     }
@@ -340,11 +323,11 @@ impl<'a> Planner<'a> {
         let Some(treasury) = self.entries.iter().find(|entry| entry.planned.name == "treasury") else {
             return Ok(());
         };
-        if self.file.reserve_limits.is_some() || safety::is_for_tests(self.network) {
+        if self.file.reserve_limits.is_some() || safety::is_for_tests(self.mars.network()) {
             return Ok(());
         }
         if let Some(Existing { address, .. }) = &treasury.existing
-            && older::reserve_limits(self.chain, address).await?.is_some_and(|it| it.limits.is_some())
+            && older::reserve_limits(self.mars.chain(), address).await?.is_some_and(|it| it.limits.is_some())
         {
             return Ok(());
         }
@@ -360,12 +343,12 @@ impl<'a> Planner<'a> {
         let mut beyond_veto = vec![];
         for SetupStep { step, .. } in proposed.iter().filter(|setup| sets_guardian(setup)) {
             if let Some(address) = self.address(&step.subject)
-                && guardian::is_replaced_beyond_veto(self.chain, dao, address).await?
+                && guardian::is_replaced_beyond_veto(self.mars.chain(), dao, address).await?
             {
                 beyond_veto.push(step.subject.clone());
             }
         }
-        Ok(sort_by_urgency(proposed, &beyond_veto).min(older::max_messages(self.chain, dao).await?))
+        Ok(sort_by_urgency(proposed, &beyond_veto).min(older::max_messages(self.mars.chain(), dao).await?))
     }
 
     /// The coin of a Hyperlane contract is permanent, and clients refuse any but USDM's.
@@ -373,7 +356,7 @@ impl<'a> Planner<'a> {
         let own = self.contracts().find(|(spec, _)| spec.name == Contract::Usdm.info().key);
         let usdm = match own.and_then(|(spec, _)| spec.coin()) {
             Some(denom) => denom.to_string(),
-            None => hyperlane::usdm_denom(self.network)?,
+            None => hyperlane::usdm_denom(self.mars.network())?,
         };
         match init.get("denom").filter(|denom| **denom != usdm) {
             Some(denom) => {
@@ -388,7 +371,9 @@ impl<'a> Planner<'a> {
         let existing =
             |name: &str| self.entries.iter().find(|entry| entry.planned.name == name)?.existing.as_ref();
         match existing("treasury").zip(existing("oracle")) {
-            Some((treasury, oracle)) => Backing::query(self.chain, &treasury.address, &oracle.address).await,
+            Some((treasury, oracle)) => {
+                Backing::query(self.mars.chain(), &treasury.address, &oracle.address).await
+            }
             None => Ok(Backing::default()),
         }
     }
@@ -445,16 +430,12 @@ fn external(name: &str, network: &Network, accounts: &Accounts<'_>) -> Result<St
 }
 
 /// The contracts of the network file whose names the planned ones take.
-async fn replaced(
-    chain: &Chain,
-    network: &Network,
-    planned: &[PlannedContract],
-) -> Result<BTreeMap<String, network::Contract>> {
+async fn replaced(mars: &Mars, planned: &[PlannedContract]) -> Result<BTreeMap<String, network::Contract>> {
     let mut former = BTreeMap::new();
     for PlannedContract { name, address, .. } in planned {
-        if let Some(listed) = network.mars.contracts.get(name)
+        if let Some(listed) = mars.network().mars.contracts.get(name)
             && listed.address != *address
-            && existing::at(chain, &listed.address).await?.is_some()
+            && existing::at(mars.chain(), &listed.address).await?.is_some()
         {
             former.insert(name.clone(), listed.clone());
         }

@@ -11,7 +11,7 @@ use super::file::ContractSpec;
 use super::plan::Call;
 use super::{coins, difference};
 use crate::chain::Chain;
-use crate::contracts::older;
+use crate::protocol::older;
 use crate::{Kind, Result};
 
 /// A contract of the file, with names replaced by addresses.

@@ -26,8 +26,8 @@ pub use self::moment::MAX_LAG;
 use self::source::Source;
 use crate::chain::Chain;
 use crate::io::text;
-use crate::network::{self, Network};
-use crate::{Error, Result};
+use crate::network::{self};
+use crate::{Error, Mars, Result};
 
 /// The time for a comparison with one node.
 pub const PATIENCE: Duration = Duration::from_secs(15);
@@ -135,14 +135,13 @@ impl Verdict {
 }
 
 /// The vouchers that the protocol accepts or still holds, as backing or as collateral.
-pub async fn vouchers(chain: &Chain, network: &Network) -> Result<Vec<network::Asset>> {
-    let treasury::AssetsResponse { assets } =
-        chain.smart(&network.contract("treasury")?.address, &treasury::QueryMsg::Assets {}).await?;
+pub async fn vouchers(mars: &Mars) -> Result<Vec<network::Asset>> {
+    let treasury::AssetsResponse { assets } = mars.treasury().assets().await?;
     let backing = assets.into_iter().filter(|entry| entry.listed || !entry.held.is_zero());
     let mut used: Vec<Asset> = backing.map(|entry| entry.asset).collect();
-    if let Ok(lending) = network.contract("fixed-income") {
+    if let Ok(lending) = mars.network().contract("fixed-income") {
         let fixed_income::CollateralResponse { collateral } =
-            chain.smart(&lending.address, &fixed_income::QueryMsg::Collateral {}).await?;
+            mars.chain().smart(&lending.address, &fixed_income::QueryMsg::Collateral {}).await?;
         let pledged = collateral.into_iter().filter(|entry| entry.open || !entry.locked.is_zero());
         used.extend(pledged.map(|entry| entry.asset));
     }
@@ -152,7 +151,7 @@ pub async fn vouchers(chain: &Chain, network: &Network) -> Result<Vec<network::A
             && denom.starts_with("ibc/")
             && vouchers.iter().all(|known| known.base != denom)
         {
-            let listed = network.native_asset(&denom).cloned();
+            let listed = mars.network().native_asset(&denom).cloned();
             vouchers.push(listed.unwrap_or_else(|| network::Asset::native(&denom, &denom, 0)));
         }
     }
@@ -160,9 +159,10 @@ pub async fn vouchers(chain: &Chain, network: &Network) -> Result<Vec<network::A
 }
 
 /// Compares a voucher's supply with what each listed node of its source chain reports.
-pub async fn check(chain: &Chain, network: &Network, voucher: &str) -> Result<Verdict, Unchecked> {
-    let issuer = Issuer::of(chain, network, voucher).await?;
-    let Answers { found, failures } = issuer.ask(|there| compare(chain, there, voucher, &issuer)).await;
+pub async fn check(mars: &Mars, voucher: &str) -> Result<Verdict, Unchecked> {
+    let issuer = Issuer::of(mars, voucher).await?;
+    let Answers { found, failures } =
+        issuer.ask(|there| compare(mars.chain(), there, voucher, &issuer)).await;
     let shortfalls = BTreeMap::from_iter(found.iter().map(|it| (it.place, it.value.shortfall())));
     let satisfied_nodes = shortfalls.values().filter(|shortfall| shortfall.is_zero()).count();
     let failed_nodes = failures.len();

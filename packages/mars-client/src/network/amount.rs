@@ -211,6 +211,16 @@ fn is_unit_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '/' | ':' | '.' | '_' | '-')
 }
 
+/// `value` × 10^-`decimals`, with thousands separators: `1,234.5`.
+pub fn decimal(value: Uint128, decimals: u32) -> String {
+    grouped(&decimal_text(value, decimals))
+}
+
+/// Formats an amount in whole tokens: `1,234.5 USDC`.
+pub fn amount_text(value: Uint128, asset: &Asset) -> String {
+    format!("{} {}", decimal(value, asset.decimals()), asset.symbol)
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;

@@ -12,12 +12,12 @@ use mars_types::{AssetUnchecked, Bps, Contract};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::Result;
 use crate::chain::Chain;
-use crate::contracts::decode;
-use crate::contracts::list::PAGE;
-use crate::contracts::reserve_risk::{Limits, Reserve, ReserveRisk};
 use crate::network::{Asset, Network};
+use crate::protocol::decode;
+use crate::protocol::list::PAGE;
+use crate::protocol::reserve_risk::{Limits, Reserve, ReserveRisk};
+use crate::{Mars, Result};
 
 /// What backs USDM, and on which terms.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -94,16 +94,16 @@ impl Backing {
     }
 
     /// Queries the network's contracts.
-    pub async fn of(chain: &Chain, network: &Network) -> Result<Self> {
-        Self::query(chain, &network.contract("treasury")?.address, &network.contract("oracle")?.address).await
+    pub async fn of(mars: &Mars) -> Result<Self> {
+        Self::query(mars.chain(), mars.contract("treasury")?, mars.contract("oracle")?).await
     }
 
     /// Also queries the reserve.
-    pub async fn with_reserve(self, chain: &Chain, network: &Network) -> Result<Self> {
-        let treasury = &network.contract("treasury")?.address;
+    pub async fn with_reserve(self, mars: &Mars) -> Result<Self> {
+        let treasury = mars.contract("treasury")?;
         let SolvencyResponse { reserve: xms, .. } =
-            chain.smart(treasury, &treasury::QueryMsg::Solvency {}).await?;
-        let limits = crate::contracts::older::reserve_limits(chain, treasury)
+            mars.chain().smart(treasury, &treasury::QueryMsg::Solvency {}).await?;
+        let limits = crate::protocol::older::reserve_limits(mars.chain(), treasury)
             .await?
             .and_then(|response| response.limits);
         let limits = limits.map(|set| Limits { per_day: set.per_day.capacity, per_usdm: set.per_usdm });

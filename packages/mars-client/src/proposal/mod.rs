@@ -18,13 +18,13 @@ pub use params::current_params;
 pub use simulation::{DryRun, Simulated, dry_run};
 pub use units::Units;
 
-use crate::contracts::decode::{self, Form};
-use crate::contracts::older;
 use crate::interchain::{erc20, hyperlane, ibc};
 use crate::io::substitution::substitute_all;
 use crate::io::{document, text};
 use crate::network::Asset;
 use crate::network::amount::{Amount, AmountError};
+use crate::protocol::decode::{self, Form};
+use crate::protocol::older;
 use crate::{Error, Result};
 
 /// A proposal file in TOML or JSON. `${NAME}` in messages stands for the address of a contract or key, and

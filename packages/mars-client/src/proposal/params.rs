@@ -7,9 +7,9 @@ use serde_json::{Value, json};
 
 use super::{Action, Names, Proposal, Units};
 use crate::chain::Chain;
-use crate::contracts::decode::Form;
-use crate::contracts::older;
 use crate::network::Asset;
+use crate::protocol::decode::Form;
+use crate::protocol::older;
 use crate::{Error, Result};
 
 /// The parameters that a contract has now.

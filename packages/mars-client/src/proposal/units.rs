@@ -9,12 +9,12 @@ use serde_json::{Value, json};
 
 use super::Names;
 use super::quantity::Quantity;
-use crate::contracts::decode::Form;
-use crate::contracts::decode::schema::{Number, Schema};
-use crate::contracts::listed_assets::is_lp_token;
-use crate::contracts::units::{asset_beside, unit};
 use crate::network::Asset;
 use crate::network::amount::{find_asset, find_unit};
+use crate::protocol::decode::Form;
+use crate::protocol::decode::schema::{Number, Schema};
+use crate::protocol::listed_assets::is_lp_token;
+use crate::protocol::units::{asset_beside, unit};
 use crate::{Error, Result};
 
 /// The field in which serde keeps a TOML date that has no quotes.

@@ -10,7 +10,7 @@ use mars_types::payments::{
 use super::RowKind;
 use crate::Result;
 use crate::chain::Chain;
-use crate::contracts::list::PAGE;
+use crate::protocol::list::PAGE;
 
 pub struct Ledger {
     pub chain_id: String,

@@ -21,10 +21,8 @@ pub use self::files::Format;
 use self::ledger::{Entry, Ledger};
 pub use self::payment::Payment;
 pub use self::period::{InvalidPeriod, Period, Zone};
-use crate::chain::Chain;
 use crate::checkout::LocalPrice;
-use crate::network::Network;
-use crate::{Error, Result};
+use crate::{Error, Mars, Result};
 
 #[derive(Debug, Clone)]
 pub struct Request {
@@ -139,9 +137,9 @@ impl Statement {
     ///
     /// # Errors
     /// `Config` if the network has no payments contract, and `Rejected` if that has no such merchant.
-    pub async fn read(chain: &Chain, network: &Network, request: &Request) -> Result<Self> {
-        let contract = &network.contract("payments")?.address;
-        Self::of(&Ledger::read(chain, contract, request.merchant).await?, request)
+    pub async fn read(mars: &Mars, request: &Request) -> Result<Self> {
+        let contract = mars.contract("payments")?;
+        Self::of(&Ledger::read(mars.chain(), contract, request.merchant).await?, request)
     }
 
     fn of(ledger: &Ledger, request: &Request) -> Result<Self> {

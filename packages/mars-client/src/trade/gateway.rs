@@ -6,13 +6,12 @@ use mars_types::{AssetAmount, AssetUnchecked};
 
 use super::limit::MAX_UNASKED_SLIPPAGE;
 use super::payment::{Sources, mint_with_margin, plus_slippage};
-use super::{Comparison, Offer, Quote, SwapQuote, Way, quote_swap, rank, survey, token, trade, trusted};
-use crate::chain::Chain;
+use super::{Comparison, Offer, Quote, SwapQuote, Way, quote_swap, rank, survey, token, trusted};
 use crate::checkout::invoice::SignedInvoice;
 use crate::network::amount::Amount;
 use crate::network::{self, Network};
 use crate::trade::route::Goal;
-use crate::{Error, Result};
+use crate::{Error, Mars, Result};
 
 /// The most that an order gives up to take the treasury route, whose price is more predictable.
 const MAX_SURE_DISCOUNT: Decimal = Decimal::permille(5);
@@ -21,15 +20,14 @@ const MAX_SURE_DISCOUNT: Decimal = Decimal::permille(5);
 /// With `only`, it quotes just that route. The treasury route comes first if it forfeits nothing, and trails
 /// by at most `slippage` and 0.5%.
 pub async fn compare_orders(
-    chain: &Chain,
-    network: &Network,
+    mars: &Mars,
     pays: &Amount,
     wanted: &network::Asset,
     only: Option<Way>,
     slippage: Decimal,
 ) -> Result<Comparison> {
     let paid = AssetAmount { asset: trusted((&pays.asset).into()), amount: pays.value };
-    let (usdm, output) = (token(network, "usdm")?, trusted(wanted.into()));
+    let (usdm, output) = (token(mars.network(), "usdm")?, trusted(wanted.into()));
     // The treasury comes first, and so wins a tie: no other trader can move its price.
     let ways = if output == usdm {
         check_coin(&pays.asset)?;
@@ -41,7 +39,7 @@ pub async fn compare_orders(
     };
     let ways: Vec<Way> = ways.into_iter().filter(|way| only.is_none_or(|only| *way == only)).collect();
 
-    let direct = trade(chain, network, pays, wanted).await?;
+    let direct = super::ways(mars, pays, wanted).await?;
     let delivered = |Quote { offer, .. }: &Quote| {
         let (gets, forfeits) = offer.gets.iter().cloned().partition(|each| each.asset == output);
         // The slippage of a whole basket does not apply to its XMS alone.
@@ -50,7 +48,7 @@ pub async fn compare_orders(
     let mut offers: Vec<Offer> =
         ways.iter().flat_map(|way| direct.candidates(Some(*way))).map(delivered).collect();
     offers.retain(|offer| !offer.amount_of(&output).is_zero());
-    let prices = survey(chain, network, &paid, &mut offers).await?;
+    let prices = survey(mars, &paid, &mut offers).await?;
     let mut quotes = rank(&prices, &paid, &output, offers);
     surest_first(&mut quotes, slippage);
     Ok(Comparison {
@@ -86,18 +84,16 @@ pub fn order_action(network: &Network, quote: &Quote, min_out: Uint128) -> Resul
 /// Quotes the transfers of a coin that pay an invoice of `due` uusdm, the smaller first. An order spends all that it is
 /// sent, so each quote includes its margin for `slippage`. The USDM beyond `due` is the buyer's change.
 pub async fn compare_gateway_payments(
-    chain: &Chain,
-    network: &Network,
+    mars: &Mars,
     coin: &network::Asset,
     due: Uint128,
     slippage: Decimal,
 ) -> Result<Comparison> {
     check_coin(coin)?;
     let asset = AssetUnchecked::from(coin);
-    let Sources { mut mint, mut swap } = Sources::smallest(chain, network, &asset, due).await?;
+    let Sources { mut mint, mut swap } = Sources::smallest(mars, &asset, due).await?;
     if let Some(least) = mint.as_mut().and_then(|mint| mint.receipt.as_mut())
-        && let Some(more) =
-            mint_with_margin(chain, network, &asset, plus_slippage(least.amount, slippage)).await?
+        && let Some(more) = mint_with_margin(mars, &asset, plus_slippage(least.amount, slippage)).await?
     {
         *least = more;
     }
@@ -108,12 +104,12 @@ pub async fn compare_gateway_payments(
         swap = None;
     } else if let Some(least) = swap.as_ref().and_then(SwapQuote::deal) {
         let sent = Goal::Sell(plus_slippage(least.pays.amount, margin).u128());
-        swap = quote_swap(chain, network, &asset, &token(network, "usdm")?.into(), sent).await?;
+        swap = quote_swap(mars, &asset, &token(mars.network(), "usdm")?.into(), sent).await?;
         // Without a margin, rounding can leave the swap short of the invoice.
         swap =
             swap.filter(|it| it.simulation.receipt.as_ref().is_none_or(|receipt| receipt.ask.amount >= due));
     }
-    Sources { mint, swap }.compare(chain, network).await
+    Sources { mint, swap }.compare(mars).await
 }
 
 /// The action that pays an invoice: by a quote of [`compare_gateway_payments`], or with USDM if there is none.

@@ -32,10 +32,10 @@ use self::route::Goal;
 pub use self::slippage::{Shortfall, floors};
 pub use self::value::{Quote, Warning, rank};
 use crate::chain::Chain;
-pub use crate::contracts::value::Prices;
 use crate::network::amount::Amount;
 use crate::network::{self, Network};
-use crate::{Error, Result};
+pub use crate::protocol::value::Prices;
+use crate::{Error, Mars, Result};
 
 /// A route that turns one asset into another. Output and options call it a way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -118,6 +118,11 @@ pub async fn trade(
     pays: &Amount,
     wanted: &network::Asset,
 ) -> Result<Comparison> {
+    ways(&Mars::new(chain.clone(), network.clone()), pays, wanted).await
+}
+
+/// Like [`trade`], for a caller that has a handle.
+pub async fn ways(mars: &Mars, pays: &Amount, wanted: &network::Asset) -> Result<Comparison> {
     let (offer, ask) = (AssetUnchecked::from(&pays.asset), AssetUnchecked::from(wanted));
     if offer == ask {
         return Err(Error::Usage(format!("{} cannot be traded for itself", wanted.symbol)));
@@ -125,56 +130,45 @@ pub async fn trade(
     if pays.value.is_zero() {
         return Err(Error::Usage(format!("the amount of {} to trade is 0", pays.asset.symbol)));
     }
-    let swap = quote_swap(chain, network, &offer, &ask, Goal::Sell(pays.value.u128())).await?;
+    let swap = quote_swap(mars, &offer, &ask, Goal::Sell(pays.value.u128())).await?;
     let pays = AssetAmount { asset: trusted(offer), amount: pays.value };
-    compare(chain, network, &pays, &trusted(ask), swap.as_ref()).await
+    compare(mars, &pays, &trusted(ask), swap.as_ref()).await
 }
 
 /// Like [`trade`], for a caller that has already quoted the pools.
 pub async fn compare(
-    chain: &Chain,
-    network: &Network,
+    mars: &Mars,
     pays: &AssetAmount,
     wanted: &Asset,
     swap: Option<&SwapQuote>,
 ) -> Result<Comparison> {
     // The treasury comes first, and so wins a tie: no other trader can move its price.
-    let mut results = treasury::offers(chain, network, pays, wanted).await?;
+    let mut results = treasury::offers(mars, pays, wanted).await?;
     results.push(swap.map_or_else(|| Err(Unavailable::new(Way::Swap, None)), SwapQuote::offer));
     let mut offers: Vec<Offer> = results.iter().flatten().cloned().collect();
-    let prices = survey(chain, network, pays, &mut offers).await?;
+    let prices = survey(mars, pays, &mut offers).await?;
     let mut unavailable: Vec<_> = results.into_iter().filter_map(Result::err).map(|it| *it).collect();
     for each in &mut unavailable {
-        each.fits = treasury::fit(chain, network, &prices, pays, wanted, each).await?;
-        each.capacity = treasury::exceeded_capacity(chain, network, each).await;
+        each.fits = treasury::fit(mars, &prices, pays, wanted, each).await?;
+        each.capacity = treasury::exceeded_capacity(mars, each).await;
     }
     Ok(Comparison::new(rank(&prices, pays, wanted, offers), unavailable))
 }
 
 /// Finds the loss and the warnings of one simulated trade.
-pub async fn appraise(
-    chain: &Chain,
-    network: &Network,
-    pays: &AssetAmount,
-    mut offer: Offer,
-) -> Result<Quote> {
-    let prices = survey(chain, network, pays, std::slice::from_mut(&mut offer)).await?;
+pub async fn appraise(mars: &Mars, pays: &AssetAmount, mut offer: Offer) -> Result<Quote> {
+    let prices = survey(mars, pays, std::slice::from_mut(&mut offer)).await?;
     Ok(Deal { pays: pays.clone(), offer }.at(&prices))
 }
 
 /// Reads the prices of all assets of some offers, and gives a mint its coverage.
-async fn survey(
-    chain: &Chain,
-    network: &Network,
-    pays: &AssetAmount,
-    offers: &mut [Offer],
-) -> Result<Prices> {
+async fn survey(mars: &Mars, pays: &AssetAmount, offers: &mut [Offer]) -> Result<Prices> {
     for mint in offers.iter_mut().filter(|offer| offer.way == Way::Mint && offer.coverage.is_none()) {
         // Coverage only leads to a warning, so a failure to read it must not stop a mint.
-        mint.coverage = treasury::coverage(chain, network).await.unwrap_or(Some(Coverage::Unknown(vec![])));
+        mint.coverage = treasury::coverage(mars).await.unwrap_or(Some(Coverage::Unknown(vec![])));
     }
     let assets: Vec<Asset> = offers.iter().flat_map(Offer::assets).chain([&pays.asset]).cloned().collect();
-    Prices::query(chain, network, &assets).await
+    Prices::query(mars, &assets).await
 }
 
 fn offered<R>(

@@ -1,14 +1,12 @@
 //! What an invoice's USDM costs in another asset, and the margin that a buyer adds to that.
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_types::treasury::{MintReceipt, MintRequirement, QueryMsg};
+use mars_types::treasury::{MintReceipt, QueryMsg};
 use mars_types::{AssetUnchecked, Simulation};
 
 use super::{Comparison, Deal, Quote, SwapQuote, Unavailable, Way, appraise, quote_swap, token, trusted};
-use crate::Result;
-use crate::chain::Chain;
-use crate::network::Network;
 use crate::trade::route::Goal;
+use crate::{Mars, Result};
 
 /// A mint and a swap that each turn the same asset into USDM.
 pub(crate) struct Sources {
@@ -20,27 +18,21 @@ pub(crate) struct Sources {
 
 impl Sources {
     /// The smallest of each that yields `due`.
-    pub async fn smallest(
-        chain: &Chain,
-        network: &Network,
-        asset: &AssetUnchecked,
-        due: Uint128,
-    ) -> Result<Self> {
-        let usdm = token(network, "usdm")?;
-        let swap = quote_swap(chain, network, asset, &usdm.clone().into(), Goal::Buy(due.u128())).await?;
-        if [usdm, token(network, "xms")?].contains(&trusted(asset.clone())) {
+    pub async fn smallest(mars: &Mars, asset: &AssetUnchecked, due: Uint128) -> Result<Self> {
+        let usdm = token(mars.network(), "usdm")?;
+        let swap = quote_swap(mars, asset, &usdm.clone().into(), Goal::Buy(due.u128())).await?;
+        if [usdm, token(mars.network(), "xms")?].contains(&trusted(asset.clone())) {
             return Ok(Self { mint: None, swap });
         }
-        let query = QueryMsg::RequiredForMint { asset: asset.clone(), usdm: due };
-        let required: MintRequirement = chain.smart(&network.contract("treasury")?.address, &query).await?;
+        let required = mars.treasury().required_for_mint(asset.clone(), due).await?;
         Ok(Self { mint: Some(required.simulation), swap })
     }
 
     /// The cheaper first. The mint wins a tie: no other trader can move its price.
-    pub(super) async fn compare(self, chain: &Chain, network: &Network) -> Result<Comparison> {
+    pub(super) async fn compare(self, mars: &Mars) -> Result<Comparison> {
         let (mut deals, mut unavailable) = (vec![], vec![]);
         match self.mint.map(Simulation::result) {
-            Some(Ok(receipt)) => deals.push(Deal::mint(network, &receipt)?),
+            Some(Ok(receipt)) => deals.push(Deal::mint(mars.network(), &receipt)?),
             Some(Err(refusal)) => unavailable.push(*Unavailable::new(Way::Mint, Some(refusal))),
             None => {}
         }
@@ -53,36 +45,25 @@ impl Sources {
         deals.sort_by_key(|deal| deal.pays.amount);
         let mut quotes = vec![];
         for Deal { pays, offer } in deals {
-            quotes.push(appraise(chain, network, &pays, offer).await?);
+            quotes.push(appraise(mars, &pays, offer).await?);
         }
         Ok(Comparison::new(quotes, unavailable))
     }
 }
 
 /// Quotes a mint and a swap that yield `due` uusdm, the cheaper first. The quotes have no [margin](with_margin).
-pub async fn compare_payments(
-    chain: &Chain,
-    network: &Network,
-    asset: &AssetUnchecked,
-    due: Uint128,
-) -> Result<Comparison> {
-    Sources::smallest(chain, network, asset, due).await?.compare(chain, network).await
+pub async fn compare_payments(mars: &Mars, asset: &AssetUnchecked, due: Uint128) -> Result<Comparison> {
+    Sources::smallest(mars, asset, due).await?.compare(mars).await
 }
 
 /// What to send for a quoted payment, so that it still succeeds if the price slips. It is at most `max`.
-pub async fn with_margin(
-    chain: &Chain,
-    network: &Network,
-    quote: &Quote,
-    slippage: Decimal,
-    max: Uint128,
-) -> Result<Uint128> {
+pub async fn with_margin(mars: &Mars, quote: &Quote, slippage: Decimal, max: Uint128) -> Result<Uint128> {
     let cost = quote.pays.amount;
     let amount = plus_slippage(cost, slippage).min(max);
     if quote.offer.way == Way::Swap || amount <= cost {
         return Ok(amount);
     }
-    let mint = mint_with_margin(chain, network, &quote.pays.asset.clone().into(), amount).await?;
+    let mint = mint_with_margin(mars, &quote.pays.asset.clone().into(), amount).await?;
     Ok(mint.map_or(cost, |receipt| receipt.amount))
 }
 
@@ -93,13 +74,11 @@ pub(super) fn plus_slippage(cost: Uint128, slippage: Decimal) -> Uint128 {
 /// None if the mint is better without its margin. The treasury keeps all that it is sent, so an asset that it values at
 /// exactly $1 gets none. Nor does a mint that the margin would push over one of the treasury's limits.
 pub(super) async fn mint_with_margin(
-    chain: &Chain,
-    network: &Network,
+    mars: &Mars,
     asset: &AssetUnchecked,
     amount: Uint128,
 ) -> Result<Option<MintReceipt>> {
     let query = QueryMsg::SimulateMint { asset: asset.clone(), amount, min_out: None, deadline: None };
-    let simulation: Simulation<MintReceipt> =
-        chain.smart(&network.contract("treasury")?.address, &query).await?;
+    let simulation: Simulation<MintReceipt> = mars.treasury().query(&query).await?;
     Ok(simulation.receipt.filter(|receipt| receipt.price != Decimal::one()))
 }

@@ -7,11 +7,9 @@ use serde::Serialize;
 
 use super::value::distance;
 use super::{Attempt, Deal, Offer, PoolLoss, Prices, Way, offered};
-use crate::Result;
-use crate::chain::Chain;
-use crate::contracts::pools;
-use crate::network::Network;
+use crate::protocol::pools;
 use crate::trade::route::{self, Goal};
+use crate::{Mars, Result};
 
 /// The simulation of a swap by the best route.
 #[derive(Debug, Clone, Serialize)]
@@ -45,15 +43,14 @@ pub fn points(share: Decimal) -> i64 {
 
 /// Simulates the best route that the contract accepts, or else returns its refusal of the best. None without a route.
 pub async fn quote_swap(
-    chain: &Chain,
-    network: &Network,
+    mars: &Mars,
     offer: &AssetUnchecked,
     ask: &AssetUnchecked,
     goal: Goal,
 ) -> Result<Option<SwapQuote>> {
-    let swap = &network.contract("swap")?.address;
-    let pools = pools::known(chain, network, &[offer.clone(), ask.clone()]).await?;
-    let pauses = pools::pauses(chain, swap, &pools).await?;
+    let swap = mars.contract("swap")?;
+    let pools = pools::known(mars, &[offer.clone(), ask.clone()]).await?;
+    let pauses = pools::pauses(mars.chain(), swap, &pools).await?;
     let mut refused = None;
     for candidate in route::candidates(&pools, &pauses, offer, ask, goal) {
         let (offer, route) = (offer.clone(), candidate.hops);
@@ -73,7 +70,7 @@ pub async fn quote_swap(
                 deadline: None,
             },
         };
-        let simulation: Simulation<SwapReceipt> = chain.smart(swap, &query).await?;
+        let simulation: Simulation<SwapReceipt> = mars.chain().smart(swap, &query).await?;
         let price_impact = simulation.receipt.as_ref().and_then(|receipt| swap_impact(&pools, receipt));
         let quote = SwapQuote { simulation, price_impact, route };
         if quote.simulation.receipt.is_some() {

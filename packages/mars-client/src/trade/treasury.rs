@@ -1,16 +1,12 @@
 //! The treasury's ways to trade, and how much of a refused trade fits within its limits.
 
 use cosmwasm_std::Uint128;
-use mars_types::treasury::{
-    BasketReceipt, BasketTerms, EpochResponse, MintReceipt, QueryMsg, RedeemReceipt, SolvencyResponse,
-};
+use mars_types::treasury::{BasketReceipt, BasketTerms, EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{Asset, AssetAmount, Refusal, RefusalCode, Simulation};
 
 use super::{Attempt, Coverage, Offer, Prices, Unavailable, Way, offered, token};
-use crate::Result;
-use crate::chain::Chain;
-use crate::contracts::value::Reserves;
-use crate::network::Network;
+use crate::protocol::value::Reserves;
+use crate::{Mars, Result};
 
 /// A deadline that never passes: the end of the year 9999.
 const NEVER: u64 = 253_402_300_799;
@@ -19,51 +15,44 @@ const FIT_ATTEMPTS: usize = 6;
 const FIT_DIGITS: u32 = 6;
 
 /// Simulates each route that applies to the pair of assets.
-pub async fn offers(
-    chain: &Chain,
-    network: &Network,
-    pays: &AssetAmount,
-    wanted: &Asset,
-) -> Result<Vec<Attempt>> {
-    let treasury = &network.contract("treasury")?.address;
-    let (usdm, xms) = (token(network, "usdm")?, token(network, "xms")?);
+pub async fn offers(mars: &Mars, pays: &AssetAmount, wanted: &Asset) -> Result<Vec<Attempt>> {
+    let treasury = mars.contract("treasury")?;
+    let (usdm, xms) = (token(mars.network(), "usdm")?, token(mars.network(), "xms")?);
     let only = |amount: Uint128| vec![AssetAmount { asset: wanted.clone(), amount }];
     let (amount, min_out, deadline) = (pays.amount, None, None);
     let mut results = Vec::new();
     if *wanted == usdm && pays.asset != xms {
         let query = QueryMsg::SimulateMint { asset: pays.asset.clone().into(), amount, min_out, deadline };
-        let simulation: Simulation<MintReceipt> = chain.smart(treasury, &query).await?;
+        let simulation: Simulation<MintReceipt> = mars.chain().smart(treasury, &query).await?;
         results.push(offered(Way::Mint, simulation, |receipt| only(receipt.usdm)));
     }
     if pays.asset == usdm && *wanted == xms {
         let query = QueryMsg::SimulateRedeem { usdm: amount, queue: false, min_out, deadline };
-        let simulation: Simulation<RedeemReceipt> = chain.smart(treasury, &query).await?;
+        let simulation: Simulation<RedeemReceipt> = mars.chain().smart(treasury, &query).await?;
         results.push(offered(Way::Redeem, simulation, |receipt| only(receipt.xms)));
     }
     if pays.asset == usdm {
         let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: NEVER, recipient: None };
         let query = QueryMsg::SimulateClaimBasket { id: None, amount: Some(amount), basket };
-        let simulation: Simulation<BasketReceipt> = chain.smart(treasury, &query).await?;
+        let simulation: Simulation<BasketReceipt> = mars.chain().smart(treasury, &query).await?;
         let Simulation { receipt, refusal } = simulation;
-        let offer = receipt.map(|receipt| Offer::exit(network, &receipt)).transpose()?;
+        let offer = receipt.map(|receipt| Offer::exit(mars.network(), &receipt)).transpose()?;
         results.push(offer.ok_or_else(|| Unavailable::new(Way::Exit, refusal)));
     }
     Ok(results)
 }
 
 /// None while there is no USDM to cover.
-pub async fn coverage(chain: &Chain, network: &Network) -> Result<Option<Coverage>> {
-    let chain = chain.pinned().await?;
-    let solvency: SolvencyResponse =
-        chain.smart(&network.contract("treasury")?.address, &QueryMsg::Solvency {}).await?;
-    let Reserves { unpriced, coverage, .. } = Reserves::query(&chain, network, solvency.usdm_supply).await?;
+pub async fn coverage(mars: &Mars) -> Result<Option<Coverage>> {
+    let mars = &mars.pinned().await?;
+    let solvency = mars.treasury().solvency().await?;
+    let Reserves { unpriced, coverage, .. } = Reserves::query(mars, solvency.usdm_supply).await?;
     Ok(if unpriced.is_empty() { coverage.map(Coverage::Known) } else { Some(Coverage::Unknown(unpriced)) })
 }
 
 /// The part of `pays` that a route still accepts after refusing the whole amount, confirmed by a simulation.
 pub async fn fit(
-    chain: &Chain,
-    network: &Network,
+    mars: &Mars,
     prices: &Prices,
     pays: &AssetAmount,
     wanted: &Asset,
@@ -73,7 +62,7 @@ pub async fn fit(
     for _ in 0..FIT_ATTEMPTS {
         let Some(amount) = refusal.and_then(|refusal| within_limit(prices, &pays, &refusal)) else { break };
         pays.amount = amount;
-        let results = offers(chain, network, &pays, wanted).await?;
+        let results = offers(mars, &pays, wanted).await?;
         if results.iter().flatten().any(|offer| offer.way == way && !offer.amount_of(wanted).is_zero()) {
             return Ok(Some(amount));
         }
@@ -85,12 +74,12 @@ pub async fn fit(
 
 /// The size of a refilling limit that the refused trade exceeds even when it is full. This only explains a refusal, so a
 /// failed query gives None.
-pub async fn exceeded_capacity(chain: &Chain, network: &Network, refused: &Unavailable) -> Option<Uint128> {
+pub async fn exceeded_capacity(mars: &Mars, refused: &Unavailable) -> Option<Uint128> {
     use RefusalCode::{DayBudget, EpochBudget, MintLimit};
     let refusal =
         refused.refusal.as_ref().filter(|it| matches!(it.code, MintLimit | EpochBudget | DayBudget))?;
-    let treasury = &network.contract("treasury").ok()?.address;
-    let epoch: EpochResponse = chain.smart(treasury, &QueryMsg::Epoch {}).await.ok()?;
+    let treasury = &mars.network().contract("treasury").ok()?.address;
+    let epoch: EpochResponse = mars.chain().smart(treasury, &QueryMsg::Epoch {}).await.ok()?;
     let capacity = match refusal.code {
         MintLimit => epoch.mint_limit.capacity,
         _ => epoch.epoch_budget.capacity.min(epoch.day_budget.capacity),

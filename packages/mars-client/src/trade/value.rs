@@ -8,7 +8,7 @@ use mars_types::{Asset, AssetAmount, Bps};
 use serde::Serialize;
 
 use super::{Coverage, Deal, Offer, WARN_LOSS, Way, floors};
-use crate::contracts::value::{Prices, Status};
+use crate::protocol::value::{Prices, Status};
 use crate::trade::warnings::is_undercovered;
 
 /// In basis points.

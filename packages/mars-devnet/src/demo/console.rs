@@ -2,13 +2,12 @@
 
 use std::path::PathBuf;
 
-use mars_client::Result;
-use mars_inspect::NetworkView;
+use mars_client::{Mars, Result};
 use serde_json::Value;
 
 /// Runs commands of marsd, as a user would type them.
 pub trait Console {
-    fn view(&self) -> &NetworkView;
+    fn mars(&self) -> &Mars;
 
     /// The address of a key or a contract.
     fn address(&self, name: &str) -> Result<String>;

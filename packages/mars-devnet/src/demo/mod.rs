@@ -43,6 +43,6 @@ pub async fn play(
 
 /// Signs a new invoice of the demo's shop, and returns its link to the web app at `app`.
 pub async fn invoice(mut console: impl Console, app: &str) -> Result<String, Error> {
-    let id = format!("demo-{}", console.view().now().await?);
+    let id = format!("demo-{}", console.mars().now().await?);
     week::invoice(&mut console, &id, ("12.50", "Coffee and cake"), &format!("{app}/")).await
 }

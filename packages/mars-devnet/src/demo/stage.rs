@@ -5,10 +5,8 @@ use std::time::Duration;
 
 use mars_client::Error;
 use mars_client::io::atomic_file;
-use mars_client::network::names::SWAP;
-use mars_inspect::governance::open::latest_of;
+use mars_inspect::governance::latest::latest_of;
 use mars_node::Node;
-use mars_types::swap;
 
 use super::WEEK;
 use super::console::Console;
@@ -64,11 +62,8 @@ impl<'a, C: Console> Stage<'a, C> {
     /// Trades the volatile pools to these prices.
     async fn follow(&mut self, prices: &Prices) -> Done {
         for (pool, symbols) in [(1, ["XMS", "USDC"]), (3, ["XMS", "USDM"]), (4, ["BTC", "USDC"])] {
-            let view = self.console.view();
-            let pool = view
-                .chain()?
-                .smart(&view.network()?.contract(SWAP)?.address, &swap::QueryMsg::Pool { pool })
-                .await?;
+            let mars = self.console.mars();
+            let pool = mars.swap().pool(pool).await?;
             let trade = prices.arbitrage(&pool, symbols)?;
             self.send("trader", [&format!("swap sell {trade} --miner trader")]).await?;
         }
@@ -96,8 +91,8 @@ impl<'a, C: Console> Stage<'a, C> {
     pub async fn propose(&mut self, proposer: &str, proposal: &str) -> Result<u64, Error> {
         let file = self.write("proposal.toml", proposal)?;
         self.tx(proposer, "gov propose", &[&file]).await?;
-        let view = self.console.view();
-        Ok(latest_of(view, &self.console.address(proposer)?).await?.proposal)
+        let mars = self.console.mars();
+        Ok(latest_of(mars, &self.console.address(proposer)?).await?.proposal)
     }
 
     pub async fn send<const N: usize>(&mut self, from: &str, commands: [&str; N]) -> Done {

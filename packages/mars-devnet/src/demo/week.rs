@@ -124,10 +124,9 @@ impl<C: Console> Stage<'_, C> {
 
     /// Opens each maturity that can still be traded for some days after the week.
     async fn open_loan_markets(&mut self) -> Done {
-        let (view, query) =
-            (self.console.view(), fixed_income::QueryMsg::Dates { start_after: None, limit: None });
-        let DatesResponse { can_open, .. } =
-            view.chain()?.smart(&view.network()?.contract(FIXED_INCOME)?.address, &query).await?;
+        let (mars, query) =
+            (self.console.mars(), fixed_income::QueryMsg::Dates { start_after: None, limit: None });
+        let DatesResponse { can_open, .. } = mars.ask(FIXED_INCOME, &query).await?;
         let prices = self.last_prices.clone();
         let lasting = can_open.into_iter().filter(|maturity| *maturity > self.end + 4 * 86_400);
         for (maturity, debt) in lasting.collect::<Vec<_>>().into_iter().zip([24_000, 30_000, 36_000]) {

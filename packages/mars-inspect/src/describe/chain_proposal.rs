@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use mars_client::Error;
 use mars_client::chain::Chain;
 use mars_client::chain::governance::{Proposal, spends};
 use mars_client::chain::health_check::{Gap, HealthCheck};
 use mars_client::proto::cosmos::gov::v1::ProposalStatus;
+use mars_client::{Error, Mars};
 use mars_format::figures::{grouped, utc};
+use mars_format::refusal::Readable;
 use mars_format::tx_file::message_json;
 use serde_json::{Value, json};
 
@@ -16,7 +17,6 @@ use super::tx_message::in_words;
 use super::{Description, Facts, chain_params};
 use crate::doctor::chain_security::governance::known_plans;
 use crate::doctor::chain_security::proposed::new_problems;
-use crate::{InspectError, NetworkView};
 
 /// Each message can take queries to describe, and the proposer chooses their number.
 const MAX_MESSAGES: usize = 50;
@@ -44,7 +44,7 @@ impl Review {
     }
 
     /// Adds the warnings of a check, or the reason why it could not be made.
-    fn add(&mut self, check: Result<Vec<String>, impl Into<InspectError>>) {
+    fn add(&mut self, check: Result<Vec<String>, impl Into<Error>>) {
         match check {
             Ok(warnings) => self.description.warnings.extend(warnings),
             Err(error) => {
@@ -86,7 +86,7 @@ impl Review {
 
 /// `decided` is the earliest time at which the DAO can vote on the proposal, or submit it. Without one, the DAO's
 /// proposal is closed, and nothing is checked.
-pub async fn review(view: &NetworkView, chain: &Chain, proposal: &Proposal, decided: Option<u64>) -> Review {
+pub async fn review(mars: &Mars, proposal: &Proposal, decided: Option<u64>) -> Review {
     let mut found = Description { line: heading(proposal), ..Description::default() };
     let (messages, mut facts) = (proposal.unwrapped_messages(), Facts::default());
     let (mut decoded, mut params) = (Vec::new(), BTreeMap::new());
@@ -105,13 +105,13 @@ pub async fn review(view: &NetworkView, chain: &Chain, proposal: &Proposal, deci
         // Only a contract's message can fail here, with a field that the contract may ignore, like `1e999`. Parameters
         // and plans hold no such message.
         let json = serde_json::from_str(&written).unwrap_or_else(|_| json!({"@type": message.type_url}));
-        let comparison = chain_params::compare(view, chain, &json, &mut params).await;
+        let comparison = chain_params::compare(mars, &json, &mut params).await;
         if decided.is_some() {
             found.warnings.extend(comparison.warnings);
         }
         let text = match comparison.line {
             Some(line) => Some(line),
-            None => in_words(view, &mut facts, message).await,
+            None => in_words(mars, &mut facts, message).await,
         };
         // Not from `json`, which would hide a field that a contract's message has twice.
         let text = text.unwrap_or_else(|| raw(written.as_bytes()));
@@ -134,15 +134,15 @@ pub async fn review(view: &NetworkView, chain: &Chain, proposal: &Proposal, deci
         );
     }
     let condemned = |problem| format!("if the chain proposal passes, marsd doctor fails: {problem}");
-    let problems = new_problems(view, chain, &messages).await;
+    let problems = new_problems(mars, &messages).await;
     review.add(problems.map(|problems| problems.into_iter().map(condemned).collect()));
     let plans: Vec<&Value> = decoded.iter().filter_map(upgrade_plan).collect();
-    review.add(lateness(chain, proposal, &plans, decided).await);
-    let fatal = fatal_names(chain, &plans).await;
+    review.add(lateness(mars.chain(), proposal, &plans, decided).await);
+    let fatal = fatal_names(mars.chain(), &plans).await;
     review.obstacles.extend(fatal.iter().flatten().cloned());
     review.add(fatal);
     if !messages.is_empty() {
-        review.add_health_check(HealthCheck::of(chain, view.network().ok(), proposal).await);
+        review.add_health_check(HealthCheck::of(mars, proposal).await);
     }
     if !plans.is_empty() {
         review.description.details.push(

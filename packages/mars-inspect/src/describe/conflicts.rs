@@ -1,24 +1,25 @@
 //! Warns when two open proposals give a parameter different values, so that one would undo the other, or make the
 //! same payments.
 
+use mars_client::{Error, Mars};
+use mars_format::refusal::Readable;
+
 use super::messages::describe_all;
 use super::payouts::Payout;
 use super::{Description, Facts, Settings, routes};
-use crate::governance::open::open_proposals;
-use crate::{InspectError, NetworkView};
 
 /// Adds the warnings to the descriptions of a proposal. `own` is its id, if it has been submitted.
-pub async fn warn(view: &NetworkView, own: Option<u64>, descriptions: &mut [Description]) {
+pub async fn warn(mars: &Mars, own: Option<u64>, descriptions: &mut [Description]) {
     let can_conflict = |it: &&mut Description| !it.settings.is_empty() || !it.routes.is_empty();
     let Some(first) = descriptions.iter_mut().find(can_conflict) else {
         return;
     };
-    let open = open_proposals(view).await.unwrap_or_else(|failure| {
+    let open = mars.governance().open().await.unwrap_or_else(|failure| {
         first.warnings.push(format!("conflicts with other proposals were not checked: {}", failure.text()));
         Vec::new()
     });
     for other in open.into_iter().filter(|other| Some(other.proposal) != own) {
-        let theirs = describe_all(view, &mut Facts::default(), &other.messages);
+        let theirs = describe_all(mars, &mut Facts::default(), &other.messages);
         for theirs in theirs.iter().flat_map(|description| &description.routes) {
             for Description { routes: ours, warnings, .. } in &mut *descriptions {
                 warnings
@@ -34,9 +35,9 @@ pub async fn warn(view: &NetworkView, own: Option<u64>, descriptions: &mut [Desc
 }
 
 /// Warns if an open proposal makes the same payments, as when two members propose one payroll.
-pub async fn repeated(view: &NetworkView, payouts: &[Payout]) -> Result<Option<String>, InspectError> {
-    let open = if payouts.is_empty() { Vec::new() } else { open_proposals(view).await? };
-    let same = open.iter().find(|other| Payout::all(view, &other.messages) == payouts);
+pub async fn repeated(mars: &Mars, payouts: &[Payout]) -> Result<Option<String>, Error> {
+    let open = if payouts.is_empty() { Vec::new() } else { mars.governance().open().await? };
+    let same = open.iter().find(|other| Payout::all(mars, &other.messages) == payouts);
     Ok(same.map(|other| format!("proposal {} is open too, and makes the same payments", other.proposal)))
 }
 

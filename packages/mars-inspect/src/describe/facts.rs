@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cosmwasm_std::CosmosMsg;
 use mars_client::network::names::{HYPERLANE, PAYMENTS};
 use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
-use mars_client::{Error, Kind};
+use mars_client::{Error, Kind, Mars};
 use mars_types::hyperlane::{self, RouteTerms, RoutesResponse};
 use mars_types::payments::{Merchant, MerchantResponse, QueryMsg};
 use mars_types::{AssetUnchecked, delegator};
@@ -14,7 +14,6 @@ use serde_json::Value;
 
 use super::messages::describe_all;
 use super::settings::Responses;
-use crate::{InspectError, NetworkView};
 
 /// What is known about the chain when a message executes. Each message updates it for the next.
 #[derive(Debug, Default, Clone)]
@@ -37,23 +36,22 @@ impl Facts {
     /// Queries what these messages refer to. Settings are compared only if the messages can still be executed.
     pub(super) async fn load(
         &mut self,
-        view: &NetworkView,
+        mars: &Mars,
         messages: &[CosmosMsg],
         is_upcoming: bool,
-    ) -> Result<(), InspectError> {
-        let chain = view.chain()?;
-        for draft in describe_all(view, &mut Self::default(), messages) {
+    ) -> Result<(), Error> {
+        for draft in describe_all(mars, &mut Self::default(), messages) {
             for id in draft.code_ids {
                 if self.checksums.contains_key(&id) {
                     continue;
                 }
-                let code = existing(chain.code(id).await)?;
+                let code = existing(mars.chain().code(id).await)?;
                 self.checksums.extend(code.map(|(code, _)| (id, hex::encode(code.data_hash))));
             }
             for address in draft.delegators {
                 if let Entry::Vacant(entry) = self.staked.entry(address) {
                     let config: Option<delegator::ConfigResponse> =
-                        existing(chain.smart(entry.key(), &delegator::QueryMsg::Config {}).await)?;
+                        existing(mars.chain().smart(entry.key(), &delegator::QueryMsg::Config {}).await)?;
                     entry.insert(config.map(|config| config.asset.into()));
                 }
             }
@@ -65,7 +63,7 @@ impl Facts {
                 let (address, query) = entry.key();
                 let query: Value = serde_json::from_str(query).unwrap_or_default();
                 // A contract that cannot be queried may be the very one that a proposal repairs.
-                let response = match chain.smart(address, &query).await {
+                let response = match mars.chain().smart(address, &query).await {
                     Err(error @ Error::Unreachable { .. }) => return Err(error.into()),
                     response => response.ok(),
                 };
@@ -73,23 +71,23 @@ impl Facts {
             }
             for address in draft.contracts {
                 if let Entry::Vacant(entry) = self.contracts.entry(address)
-                    && let Ok(info) = chain.contract_info(entry.key()).await
+                    && let Ok(info) = mars.chain().contract_info(entry.key()).await
                 {
                     entry.insert(info);
                 }
             }
             if self.routes.is_none() && !draft.routes.is_empty() {
-                let address = &view.network()?.contract(HYPERLANE)?.address;
+                let address = mars.contract(HYPERLANE)?;
                 let found: Option<RoutesResponse> =
-                    existing(chain.smart(address, &hyperlane::QueryMsg::Routes {}).await)?;
+                    existing(mars.chain().smart(address, &hyperlane::QueryMsg::Routes {}).await)?;
                 self.routes = found.map(|found| {
                     found.routes.into_iter().map(|route| (route.terms.domain, route.terms)).collect()
                 });
             }
             for merchant in draft.merchants {
-                let payments = &view.network()?.contract(PAYMENTS)?.address;
+                let payments = mars.contract(PAYMENTS)?;
                 let shop: Option<MerchantResponse> =
-                    existing(chain.smart(payments, &QueryMsg::Merchant { merchant }).await)?;
+                    existing(mars.chain().smart(payments, &QueryMsg::Merchant { merchant }).await)?;
                 self.merchants.extend(shop.map(|shop| (merchant, shop.details)));
             }
         }

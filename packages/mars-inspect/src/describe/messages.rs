@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::{iter, mem};
 
 use cosmwasm_std::{BankMsg, Binary, Coin, CosmosMsg, WasmMsg};
-use mars_client::contracts::decode::{self, Decoded};
-use mars_client::contracts::listed_assets::is_lp_token;
-use mars_client::contracts::units::asset_beside;
+use mars_client::Mars;
 use mars_client::network::names::{HYPERLANE, INCENTIVES};
 use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
+use mars_client::protocol::decode::{self, Decoded};
+use mars_client::protocol::listed_assets::is_lp_token;
+use mars_client::protocol::units::asset_beside;
 use mars_deploy::releases::{Released, VERSION};
 use mars_types::hyperlane::RouteTerms;
 use mars_types::{AssetUnchecked, Contract};
@@ -21,18 +22,17 @@ use super::settings::{Replaced, merge};
 use super::text::{quoted, raw};
 use super::values::{NONE, all_params, coins, leaves, leaves_in, word};
 use super::{Description, Facts, Settings, omitted, routes};
-use crate::NetworkView;
 use crate::doctor::decimals::Declared;
 use crate::recipient::lost_in_proposal;
 
-pub fn describe_all(view: &NetworkView, facts: &mut Facts, messages: &[CosmosMsg]) -> Vec<Description> {
-    let mut writer = Writer { view, facts, notes: Description::default() };
+pub fn describe_all(mars: &Mars, facts: &mut Facts, messages: &[CosmosMsg]) -> Vec<Description> {
+    let mut writer = Writer { mars, facts, notes: Description::default() };
     let describe = |message| Description { line: writer.message(message), ..mem::take(&mut writer.notes) };
     messages.iter().map(describe).collect()
 }
 
 struct Writer<'a> {
-    view: &'a NetworkView,
+    mars: &'a Mars,
     facts: &'a mut Facts,
     /// What was found in the current message.
     notes: Description,
@@ -40,17 +40,17 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     fn message(&mut self, message: &CosmosMsg) -> String {
-        let view = self.view;
-        let name = |address: &str| word(view, &canonical(address));
+        let mars = self.mars;
+        let name = |address: &str| word(mars, &canonical(address));
         let with = |funds: &[Coin]| {
-            if funds.is_empty() { String::new() } else { format!(" with {}", coins(view, funds)) }
+            if funds.is_empty() { String::new() } else { format!(" with {}", coins(mars, funds)) }
         };
         match message {
             CosmosMsg::Bank(BankMsg::Send { to_address, amount }) => {
                 self.check_payee(to_address);
-                format!("send {} to {}", coins(view, amount), name(to_address))
+                format!("send {} to {}", coins(mars, amount), name(to_address))
             }
-            CosmosMsg::Bank(BankMsg::Burn { amount }) => format!("burn {}", coins(view, amount)),
+            CosmosMsg::Bank(BankMsg::Burn { amount }) => format!("burn {}", coins(mars, amount)),
             CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) => {
                 let call = self.call(&canonical(contract_addr), msg, decode::execute);
                 format!("{}{}: {call}", name(contract_addr), with(funds))
@@ -107,14 +107,14 @@ impl Writer<'_> {
     fn admin(&mut self, address: &str, new: &str) -> String {
         let old = self.info(address).map(|info| mem::replace(&mut info.admin, new.into()));
         let name =
-            |admin: &str| if admin.is_empty() { NONE.into() } else { word(self.view, &canonical(admin)) };
+            |admin: &str| if admin.is_empty() { NONE.into() } else { word(self.mars, &canonical(admin)) };
         old.map(|old| format!(", admin: {} → {}", name(&old), name(new))).unwrap_or_default()
     }
 
     fn check_payee(&mut self, address: &str) {
         let warning =
             |contract| format!("what goes to {contract} is lost: it credits nobody for a plain transfer");
-        self.notes.warnings.extend(lost_in_proposal(self.view, address).map(warning));
+        self.notes.warnings.extend(lost_in_proposal(self.mars, address).map(warning));
     }
 
     /// Checks the recipients in a call, at any depth.
@@ -163,10 +163,10 @@ impl Writer<'_> {
 
     /// The contract of the network file or the LP token at this address.
     fn contract(&self, address: &str) -> Option<Contract> {
-        match self.view.name(address) {
+        match self.mars.name(address) {
             name if name != address => Contract::from_key(&name),
             _ => self
-                .view
+                .mars
                 .listed(&AssetUnchecked::cw20(address))
                 .is_some_and(is_lp_token)
                 .then_some(Contract::Lp),
@@ -181,13 +181,13 @@ impl Writer<'_> {
         {
             self.notes
                 .warnings
-                .extend(Declared { contract: contract.info().key, asset, decimals }.conflict(self.view));
+                .extend(Declared { contract: contract.info().key, asset, decimals }.conflict(self.mars));
         }
     }
 
     /// Decodes a message as the protocol contract at this address would, and records the fields it ignores.
     fn read(&mut self, address: &str, decode: impl FnOnce(Contract) -> Decoded) -> Option<(Contract, Value)> {
-        let name = self.view.name(address);
+        let name = self.mars.name(address);
         let contract = self.contract(address)?;
         let Decoded { message, unknown, irregular, .. } = decode(contract);
         let warnings = &mut self.notes.warnings;
@@ -238,7 +238,7 @@ impl Writer<'_> {
                 Some((_, params)) => self.settings(target, &params, false),
                 None => undecoded(params.to_string().as_bytes()),
             };
-            return format!("patch_params of {}: {settings}", word(self.view, target));
+            return format!("patch_params of {}: {settings}", word(self.mars, target));
         }
         if contract == Contract::Hyperlane
             && let Some(Ok(terms)) = call.get("set_route").map(RouteTerms::deserialize)
@@ -248,7 +248,7 @@ impl Writer<'_> {
         let body = call.as_object().and_then(|call| call.values().next()).unwrap_or(&Value::Null);
         // Providing liquidity for the incentives contract stakes it.
         let provided_for = call.pointer("/provide/recipient").and_then(Value::as_str);
-        if provided_for.is_none_or(|address| self.view.name(address) != INCENTIVES) {
+        if provided_for.is_none_or(|address| self.mars.name(address) != INCENTIVES) {
             self.check_payees(body);
         }
         self.check_decimals(contract, body);
@@ -267,7 +267,7 @@ impl Writer<'_> {
         let key = contract.info().key;
         let replaced = Replaced::find(key, address, &mut call, &mut self.facts.responses);
         let fields =
-            changes::in_call(&call, &replaced, |call| leaves_in(self.view, key, base.as_ref(), call));
+            changes::in_call(&call, &replaced, |call| leaves_in(self.mars, key, base.as_ref(), call));
         self.notes.queries.extend(replaced.missing);
         self.note_parameters(key, &fields);
         // The bridge's hook message is the only one without a name.
@@ -325,14 +325,14 @@ impl Writer<'_> {
         if params.as_object().is_some_and(serde_json::Map::is_empty) {
             return "no parameters".into();
         }
-        let contract = self.view.name(address);
+        let contract = self.mars.name(address);
         let read = if replaces_all { all_params } else { leaves };
-        let values = read(self.view, &contract, params);
+        let values = read(self.mars, &contract, params);
         let query = (address.to_string(), json!({"config": {}}).to_string());
         let mut before = BTreeMap::new();
         match self.facts.responses.get_mut(&query).map(|config| config.as_mut()?.get_mut("params")) {
             Some(Some(in_force)) => {
-                before.extend(all_params(self.view, &contract, in_force));
+                before.extend(all_params(self.mars, &contract, in_force));
                 if replaces_all { *in_force = params.clone() } else { merge(in_force, params) }
             }
             Some(None) => {
@@ -351,11 +351,11 @@ impl Writer<'_> {
         if let Some(in_force) = &mut self.facts.routes {
             let old = in_force.insert(terms.domain, terms.clone());
             self.notes.warnings.extend(routes::warnings(old.as_ref(), &terms));
-            before.extend(old.iter().flat_map(|old| routes::values(self.view, old)));
+            before.extend(old.iter().flat_map(|old| routes::values(self.mars, old)));
         }
         self.check_payee(&terms.fee_recipient);
-        let changes = self.changes(HYPERLANE, "set_route", &before, &routes::values(self.view, &terms));
-        let text = format!("set_route to {}: {changes}", word(self.view, &terms.name));
+        let changes = self.changes(HYPERLANE, "set_route", &before, &routes::values(self.mars, &terms));
+        let text = format!("set_route to {}: {changes}", word(self.mars, &terms.name));
         self.notes.routes.push(terms);
         text
     }

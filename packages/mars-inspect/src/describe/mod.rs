@@ -27,13 +27,13 @@ pub mod venues;
 use std::fmt;
 
 use cosmwasm_std::CosmosMsg;
-use mars_client::contracts::decode::UnknownField;
+use mars_client::protocol::decode::UnknownField;
+use mars_client::protocol::governance::is_open;
+use mars_client::{Error, Mars};
 use mars_types::hyperlane::RouteTerms;
 
 use self::messages::describe_all;
-use crate::governance::open::is_open;
 use crate::governance::standing::Standing;
-use crate::{InspectError, NetworkView};
 
 pub use facts::Facts;
 pub use text::quoted;
@@ -91,35 +91,35 @@ struct Settings {
 }
 
 /// Describes the next message of a transaction.
-pub async fn message(view: &NetworkView, facts: &mut Facts, message: CosmosMsg) -> String {
+pub async fn message(mars: &Mars, facts: &mut Facts, message: CosmosMsg) -> String {
     let message = [message];
     // A cosigner may be offline. The description then says what is unknown.
-    let _ = facts.load(view, &message, true).await;
-    describe_all(view, facts, &message).iter().map(ToString::to_string).collect()
+    let _ = facts.load(mars, &message, true).await;
+    describe_all(mars, facts, &message).iter().map(ToString::to_string).collect()
 }
 
 /// Describes the messages of a submitted proposal.
-pub async fn proposal(view: &NetworkView, standing: &Standing) -> Result<Vec<Description>, InspectError> {
+pub async fn proposal(mars: &Mars, standing: &Standing) -> Result<Vec<Description>, Error> {
     let proposal = &standing.proposal;
     if !is_open(proposal.status) {
-        return messages(view, &proposal.messages, None).await;
+        return messages(mars, &proposal.messages, None).await;
     }
-    let executable = standing.executable(view.now().await?);
-    let mut descriptions = messages(view, &proposal.messages, Some(executable)).await?;
-    conflicts::warn(view, Some(proposal.proposal), &mut descriptions).await;
+    let executable = standing.executable(mars.now().await?);
+    let mut descriptions = messages(mars, &proposal.messages, Some(executable)).await?;
+    conflicts::warn(mars, Some(proposal.proposal), &mut descriptions).await;
     Ok(descriptions)
 }
 
 /// Describes messages that are executed in this order. `executable` is the earliest time for that, unless it is too late.
 pub async fn messages(
-    view: &NetworkView,
+    mars: &Mars,
     messages: &[CosmosMsg],
     executable: Option<u64>,
-) -> Result<Vec<Description>, InspectError> {
+) -> Result<Vec<Description>, Error> {
     let mut facts = Facts::default();
-    facts.load(view, messages, executable.is_some()).await?;
-    let mut descriptions = describe_all(view, &mut facts, messages);
-    venues::show(view, &view.chain()?, messages, executable, &mut descriptions).await;
+    facts.load(mars, messages, executable.is_some()).await?;
+    let mut descriptions = describe_all(mars, &mut facts, messages);
+    venues::show(mars, messages, executable, &mut descriptions).await;
     if executable.is_some() {
         decisions::warn(messages, &mut descriptions);
     }

@@ -4,14 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{BankMsg, CosmosMsg, Uint128, WasmMsg};
 use mars_client::chain::Chain;
-use mars_client::contracts::decode;
-use mars_client::{Error, Kind};
+use mars_client::protocol::decode;
+use mars_client::{Error, Kind, Mars};
 use mars_format::figures::{count, length};
 use mars_types::{AssetUnchecked, Contract, token, treasury};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-
-use crate::NetworkView;
 
 /// A payment without a message for its recipient.
 #[derive(PartialEq, Eq)]
@@ -23,39 +21,39 @@ pub struct Payout {
 
 impl Payout {
     /// The payments of fixed amounts that a proposal makes, from the DAO's funds or from the treasury's.
-    pub fn all(view: &NetworkView, messages: &[CosmosMsg]) -> Vec<Self> {
+    pub fn all(mars: &Mars, messages: &[CosmosMsg]) -> Vec<Self> {
         let of_message = |message: &CosmosMsg| match message {
             CosmosMsg::Bank(BankMsg::Send { to_address, amount }) => {
                 let payout = |coin: &cosmwasm_std::Coin| {
-                    let asset = view
+                    let asset = mars
                         .token_behind(&coin.denom)
                         .map_or(AssetUnchecked::native(&coin.denom), Into::into);
                     Self { account: to_address.clone(), asset, amount: coin.amount }
                 };
                 amount.iter().map(payout).collect()
             }
-            _ => Vec::from_iter(Self::of_token(view, message).or_else(|| Self::of_treasury(view, message))),
+            _ => Vec::from_iter(Self::of_token(mars, message).or_else(|| Self::of_treasury(mars, message))),
         };
         messages.iter().flat_map(of_message).collect()
     }
 
-    fn of_token(view: &NetworkView, message: &CosmosMsg) -> Option<Self> {
+    fn of_token(mars: &Mars, message: &CosmosMsg) -> Option<Self> {
         let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) = message else { return None };
         let (account, amount) = match cosmwasm_std::from_json(msg).ok()? {
             token::ExecuteMsg::Transfer { recipient, amount } => (recipient, amount),
             token::ExecuteMsg::ToCoins { recipient, amount } => (recipient?, amount?),
             _ => return None,
         };
-        Some(Self { account, asset: view.listed(&AssetUnchecked::cw20(contract_addr))?.into(), amount })
+        Some(Self { account, asset: mars.listed(&AssetUnchecked::cw20(contract_addr))?.into(), amount })
     }
 
-    fn of_treasury(view: &NetworkView, message: &CosmosMsg) -> Option<Self> {
-        match call_to(view, Contract::Treasury, message)? {
+    fn of_treasury(mars: &Mars, message: &CosmosMsg) -> Option<Self> {
+        match call_to(mars, Contract::Treasury, message)? {
             treasury::ExecuteMsg::Spend { asset, amount, recipient } => {
                 Some(Self { account: recipient, asset, amount })
             }
             treasury::ExecuteMsg::WithdrawReserve { amount, recipient } => {
-                let xms = &view.network().ok()?.contract("xms").ok()?.address;
+                let xms = &mars.network_file().ok()?.contract("xms").ok()?.address;
                 Some(Self { account: recipient, asset: AssetUnchecked::cw20(xms), amount })
             }
             _ => None,
@@ -65,12 +63,12 @@ impl Payout {
 
 /// The message as `contract` reads it, if it is a call to that contract.
 pub(super) fn call_to<T: DeserializeOwned>(
-    view: &NetworkView,
+    mars: &Mars,
     contract: Contract,
     message: &CosmosMsg,
 ) -> Option<T> {
     let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) = message else { return None };
-    if view.name(&contract_addr.to_ascii_lowercase()) != contract.info().key {
+    if mars.name(&contract_addr.to_ascii_lowercase()) != contract.info().key {
         return None;
     }
     serde_json::from_value(decode::execute(contract, msg).message.ok()?).ok()
@@ -107,14 +105,14 @@ impl Summary {
     }
 
     /// Like `2 payments of 5 USDM and 7 XMS in all`.
-    pub fn headline(&self, view: &NetworkView) -> String {
+    pub fn headline(&self, mars: &Mars) -> String {
         let totals: Vec<String> =
-            self.totals.iter().map(|it| view.show_amount(&it.asset, it.amount)).collect();
+            self.totals.iter().map(|it| mars.show_amount(&it.asset, it.amount)).collect();
         format!("{} of {} in all", count(length(self.count), "payment"), totals.join(" and "))
     }
 
     /// Whole lines. Empty without payments.
-    pub fn text(&self, view: &NetworkView) -> String {
+    pub fn text(&self, mars: &Mars) -> String {
         if self.count == 0 {
             return String::new();
         }
@@ -127,7 +125,7 @@ impl Summary {
                 new.join("\n  ")
             ),
         };
-        format!("{}\n{accounts}\n", self.headline(view))
+        format!("{}\n{accounts}\n", self.headline(mars))
     }
 }
 

@@ -2,20 +2,20 @@
 
 use std::cmp::Ordering;
 
+use mars_client::Mars;
 use mars_client::interchain::hyperlane::address;
 use mars_client::network::names::HYPERLANE;
 use mars_types::hyperlane::RouteTerms;
 use serde_json::json;
 
 use super::values::leaves;
-use crate::NetworkView;
 
 /// Revisions never fall, so a much larger step could use them up and freeze the route's validators.
 const MAX_REVISION_STEP: u32 = 1_000;
 
 /// The name and the formatted value of every term. Addresses are written as on the other chain, unless their length
 /// is wrong.
-pub(super) fn values(view: &NetworkView, terms: &RouteTerms) -> Vec<(String, String)> {
+pub(super) fn values(mars: &Mars, terms: &RouteTerms) -> Vec<(String, String)> {
     let named = |(path, text): (String, String)| {
         let name = path.trim_start_matches("set_route.");
         let text = match name {
@@ -29,7 +29,7 @@ pub(super) fn values(view: &NetworkView, terms: &RouteTerms) -> Vec<(String, Str
         };
         (name.into(), text)
     };
-    leaves(view, HYPERLANE, &json!({"set_route": terms})).into_iter().map(named).collect()
+    leaves(mars, HYPERLANE, &json!({"set_route": terms})).into_iter().map(named).collect()
 }
 
 /// What voters must know before `new` replaces `old`, or opens a route.

@@ -1,51 +1,45 @@
 //! Warns of a proposal that spends USDM's backing, or that sells for far less than it could get.
 
 use cosmwasm_std::{CosmosMsg, Decimal, Uint128, WasmMsg};
-use mars_client::chain::Chain;
-use mars_client::contracts::decode;
-use mars_client::contracts::value::Reserves;
-use mars_client::network::names::{SWAP, TREASURY};
+use mars_client::network::names::SWAP;
+use mars_client::protocol::decode;
+use mars_client::protocol::value::Reserves;
+use mars_client::{Error, Mars};
 use mars_format::figures::{percent, usd};
+use mars_format::refusal::Readable;
 use mars_types::swap::{self, Hop, SwapReceipt};
-use mars_types::treasury::{self, ExecuteMsg, SolvencyResponse};
+use mars_types::treasury::{ExecuteMsg, SolvencyResponse};
 use mars_types::{AssetUnchecked, Bps, Contract, Simulation, token};
 
 use super::payouts::call_to;
-use crate::query::ask;
-use crate::{InspectError, NetworkView};
 
 /// A lower minimum, as a share of today's proceeds, gets a warning. A template's is 95%, and prices move.
 const LEAST_PROCEEDS: Decimal = Decimal::percent(90);
 
-pub async fn warnings(view: &NetworkView, chain: &Chain, messages: &[CosmosMsg]) -> Vec<String> {
-    let mut warnings = Vec::from_iter(shortfall(view, chain, messages).await.unwrap_or_else(|failure| {
+pub async fn warnings(mars: &Mars, messages: &[CosmosMsg]) -> Vec<String> {
+    let mut warnings = Vec::from_iter(shortfall(mars, messages).await.unwrap_or_else(|failure| {
         Some(format!(
             "whether its payments leave USDM short of backing cannot be checked: {}",
             failure.text()
         ))
     }));
     for (number, message) in (1u64..).zip(messages) {
-        let Some(sale) = Sale::of(view, message) else { continue };
-        warnings.extend(sale.risk(view, chain).await.map(|risk| format!("message {number} {risk}")));
+        let Some(sale) = Sale::of(mars, message) else { continue };
+        warnings.extend(sale.risk(mars).await.map(|risk| format!("message {number} {risk}")));
     }
     warnings
 }
 
 /// The treasury's `spend` is not limited to its surplus.
-async fn shortfall(
-    view: &NetworkView,
-    chain: &Chain,
-    messages: &[CosmosMsg],
-) -> Result<Option<String>, InspectError> {
+async fn shortfall(mars: &Mars, messages: &[CosmosMsg]) -> Result<Option<String>, Error> {
     let calls =
-        || messages.iter().filter_map(|message| Some((call_to(view, Contract::Treasury, message)?, message)));
+        || messages.iter().filter_map(|message| Some((call_to(mars, Contract::Treasury, message)?, message)));
     if !calls().any(|(call, _)| matches!(call, ExecuteMsg::Spend { .. })) {
         return Ok(None);
     }
-    let chain = &chain.pinned().await?;
-    let SolvencyResponse { usdm_supply, fee_income, .. } =
-        ask(view, chain, TREASURY, &treasury::QueryMsg::Solvency {}).await?;
-    let reserves = Reserves::query(chain, view.network()?, usdm_supply).await?;
+    let mars = &mars.pinned().await?;
+    let SolvencyResponse { usdm_supply, fee_income, .. } = mars.treasury().solvency().await?;
+    let reserves = Reserves::query(mars, usdm_supply).await?;
     let worth = |asset: &AssetUnchecked, amount: Uint128| {
         let holding = reserves.holdings.iter().find(|it| AssetUnchecked::from(it.asset.clone()) == *asset)?;
         holding.value?.checked_multiply_ratio(amount, holding.amount).ok()
@@ -90,9 +84,9 @@ struct Sale {
 }
 
 impl Sale {
-    fn of(view: &NetworkView, message: &CosmosMsg) -> Option<Self> {
+    fn of(mars: &Mars, message: &CosmosMsg) -> Option<Self> {
         let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, funds }) = message else { return None };
-        if let Some(swap::ExecuteMsg::Swap { route, min_out, .. }) = call_to(view, Contract::Swap, message) {
+        if let Some(swap::ExecuteMsg::Swap { route, min_out, .. }) = call_to(mars, Contract::Swap, message) {
             let coin = funds.first()?;
             return Some(Self {
                 offer: AssetUnchecked::native(&coin.denom),
@@ -104,7 +98,7 @@ impl Sale {
         let token::ExecuteMsg::Send { contract, amount, msg } = cosmwasm_std::from_json(msg).ok()? else {
             return None;
         };
-        if view.name(&contract.to_ascii_lowercase()) != SWAP {
+        if mars.name(&contract.to_ascii_lowercase()) != SWAP {
             return None;
         }
         let hook = serde_json::from_value(decode::hook(Contract::Swap, &msg).message.ok()?).ok()?;
@@ -114,13 +108,13 @@ impl Sale {
 
     /// Anyone can execute a proposal, between two trades of their own. A swap that fails today is left to the
     /// proposal's simulation.
-    async fn risk(self, view: &NetworkView, chain: &Chain) -> Option<String> {
+    async fn risk(self, mars: &Mars) -> Option<String> {
         let Self { offer, amount, route, min_out } = self;
-        let sold = view.show_amount(&offer, amount);
+        let sold = mars.show_amount(&offer, amount);
         let query = swap::QueryMsg::SimulateSwap { offer, amount, route, min_out: None, deadline: None };
-        let simulation: Simulation<SwapReceipt> = ask(view, chain, SWAP, &query).await.ok()?;
+        let simulation: Simulation<SwapReceipt> = mars.swap().query(&query).await.ok()?;
         let today = simulation.receipt?.ask;
-        let [least, proceeds] = [min_out, today.amount].map(|amount| view.show_amount(&today.asset, amount));
+        let [least, proceeds] = [min_out, today.amount].map(|amount| mars.show_amount(&today.asset, amount));
         (min_out < today.amount.mul_floor(LEAST_PROCEEDS)).then(|| {
             format!(
                 "sells {sold} for as little as {least}, although the pools pay {proceeds} today; \

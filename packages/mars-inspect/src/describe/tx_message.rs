@@ -12,7 +12,7 @@ use mars_client::proto::cosmwasm::wasm::v1::{
 use mars_client::tx::authz::{self, Permission};
 use mars_client::tx::message::unpack;
 use mars_client::tx::wasm;
-use mars_client::{AccountId, Any};
+use mars_client::{AccountId, Any, Mars};
 use mars_codec::proto::Timestamp;
 use mars_codec::{address, time};
 use mars_format::figures::{grouped, utc};
@@ -20,18 +20,18 @@ use mars_format::tx_file::message_json;
 use prost::Message;
 
 use super::{Facts, quoted};
-use crate::{NetworkView, describe};
+use crate::describe;
 
 /// The sender of a message, and what it does.
 type Action = (String, String);
 
-pub async fn explained(view: &NetworkView, facts: &mut Facts, message: &Any) -> String {
-    in_words(view, facts, message).await.unwrap_or_else(|| raw(message))
+pub async fn explained(mars: &Mars, facts: &mut Facts, message: &Any) -> String {
+    in_words(mars, facts, message).await.unwrap_or_else(|| raw(message))
 }
 
-pub async fn in_words(view: &NetworkView, facts: &mut Facts, message: &Any) -> Option<String> {
-    let (sender, text) = action(view, facts, message).await?;
-    Some(format!("from {}: {text}", account(view, &sender)))
+pub async fn in_words(mars: &Mars, facts: &mut Facts, message: &Any) -> Option<String> {
+    let (sender, text) = action(mars, facts, message).await?;
+    Some(format!("from {}: {text}", account(mars, &sender)))
 }
 
 pub fn raw(message: &Any) -> String {
@@ -45,9 +45,9 @@ pub fn marked(json: &str) -> String {
     format!("warning: marsd cannot explain this: {}", quoted(json))
 }
 
-async fn action(view: &NetworkView, facts: &mut Facts, message: &Any) -> Option<Action> {
+async fn action(mars: &Mars, facts: &mut Facts, message: &Any) -> Option<Action> {
     if let Some((sender, call)) = as_in_proposal(message) {
-        let mut text = describe::message(view, facts, call).await;
+        let mut text = describe::message(mars, facts, call).await;
         if let Some(MsgInstantiateContract2 { salt, fix_msg, .. }) = unpack(message) {
             let also = if fix_msg { " and the message" } else { "" };
             text.push_str(&format!("\nits address follows from the salt {}{also}", hex::encode(salt)));
@@ -57,15 +57,15 @@ async fn action(view: &NetworkView, facts: &mut Facts, message: &Any) -> Option<
     if let Some(MsgExec { grantee, msgs }) = unpack(message) {
         let mut inner = Vec::new();
         for message in &msgs {
-            inner.push(Box::pin(explained(view, facts, message)).await);
+            inner.push(Box::pin(explained(mars, facts, message)).await);
         }
         return Some((grantee, format!("use grants to send:\n{}", numbered(&inner))));
     }
     if let Some(MsgRevoke { granter, grantee, msg_type_url }) = unpack(message) {
-        let text = format!("revoke the grant of {} for {}", account(view, &grantee), quoted(&msg_type_url));
+        let text = format!("revoke the grant of {} for {}", account(mars, &grantee), quoted(&msg_type_url));
         return Some((granter, text));
     }
-    grant(view, message).or_else(|| store(view, message)).or_else(|| transfer(view, message))
+    grant(mars, message).or_else(|| store(mars, message)).or_else(|| transfer(mars, message))
 }
 
 /// The sender, and the message with which a proposal would do the same.
@@ -99,13 +99,13 @@ fn contract_coins(coins: Vec<Coin>) -> Option<Vec<cosmwasm_std::Coin>> {
     coins.into_iter().map(coin).collect()
 }
 
-fn grant(view: &NetworkView, message: &Any) -> Option<Action> {
+fn grant(mars: &Mars, message: &Any) -> Option<Action> {
     let MsgGrant { granter, grantee, grant } = unpack(message)?;
     let Grant { authorization, expiration } = grant?;
     let authorization = authorization?;
     let permission = |Permission { contract, messages, max_calls, .. }: Permission| {
         let names: Vec<String> = messages.iter().map(|name| quoted(name)).collect();
-        let (contract, calls) = (account(view, &contract), grouped(&max_calls.to_string()));
+        let (contract, calls) = (account(mars, &contract), grouped(&max_calls.to_string()));
         format!("{contract}: only {}, without coins, at most {calls} times", names.join(", "))
     };
     let allowed = match (authz::permissions(&authorization), unpack(&authorization)) {
@@ -114,22 +114,22 @@ fn grant(view: &NetworkView, message: &Any) -> Option<Action> {
         _ => raw(&authorization),
     };
     let until = expiration.as_ref().map_or_else(|| "it is revoked".into(), date);
-    Some((granter, format!("give {} a grant until {until}:\n{allowed}", account(view, &grantee))))
+    Some((granter, format!("give {} a grant until {until}:\n{allowed}", account(mars, &grantee))))
 }
 
-fn store(view: &NetworkView, message: &Any) -> Option<Action> {
+fn store(mars: &Mars, message: &Any) -> Option<Action> {
     let MsgStoreCode { sender, wasm_byte_code: code, instantiate_permission } = unpack(message)?;
     let code = if code.starts_with(b"\0asm") { code } else { wasm::decompress(&code).ok()? };
     let mut text = format!("store the code with checksum {}", hex::encode(wasm::checksum(&code)));
     if let Some(access) = instantiate_permission {
         let mut who = vec![mars_codec::json::access_name(access.permission().as_str_name()).to_string()];
-        who.extend(access.addresses.iter().map(|address| account(view, address)));
+        who.extend(access.addresses.iter().map(|address| account(mars, address)));
         text.push_str(&format!("\npermission to instantiate it: {}", who.join(" ")));
     }
     Some((sender, text))
 }
 
-fn transfer(view: &NetworkView, message: &Any) -> Option<Action> {
+fn transfer(mars: &Mars, message: &Any) -> Option<Action> {
     if message.type_url != MSG_TRANSFER {
         return None;
     }
@@ -141,7 +141,7 @@ fn transfer(view: &NetworkView, message: &Any) -> Option<Action> {
     }
     let text = format!(
         "send {} over {} to {} with the memo {}, refunded unless it arrives by {}",
-        coins(view, transfer.token.as_slice()),
+        coins(mars, transfer.token.as_slice()),
         quoted(&transfer.source_channel),
         quoted(&transfer.receiver),
         quoted(&transfer.memo),
@@ -156,21 +156,21 @@ pub fn numbered(entries: &[String]) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-pub fn account(view: &NetworkView, address: &str) -> String {
+pub fn account(mars: &Mars, address: &str) -> String {
     match address.parse::<AccountId>() {
-        Ok(id) if id.prefix() == view.prefix() && id.to_bytes() == address::module("gov") => {
+        Ok(id) if id.prefix() == mars.prefix() && id.to_bytes() == address::module("gov") => {
             "the chain's governance".into()
         }
-        Ok(_) => view.name(&address.to_lowercase()),
+        Ok(_) => mars.name(&address.to_lowercase()),
         Err(_) => quoted(address),
     }
 }
 
-pub fn coins(view: &NetworkView, coins: &[Coin]) -> String {
+pub fn coins(mars: &Mars, coins: &[Coin]) -> String {
     let coin = |Coin { denom, amount }: &Coin| {
         // An unlisted denom may be spelled like a symbol.
-        if view.listed_coin(denom).is_some() {
-            view.show_coin(denom, amount)
+        if mars.listed_coin(denom).is_some() {
+            mars.show_coin(denom, amount)
         } else {
             format!("{} {}", grouped(amount), quoted(denom))
         }

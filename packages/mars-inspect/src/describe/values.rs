@@ -1,8 +1,9 @@
 //! Formats the fields of messages and configurations. Nothing is rounded, so different values never look alike.
 
 use cosmwasm_std::{Coin, Decimal, Uint128};
-use mars_client::contracts::units::{asset_beside, unit};
+use mars_client::Mars;
 use mars_client::network::Asset;
+use mars_client::protocol::units::{asset_beside, unit};
 use mars_format::figures::{amount_text, decimal, exact_span, grouped, lp_text, percent, usd, utc};
 use mars_types::AssetUnchecked;
 use serde::Deserialize;
@@ -10,7 +11,6 @@ use serde_json::{Value, json};
 
 use super::omitted;
 use super::text::quoted;
-use crate::NetworkView;
 
 /// How a configuration or a message of the chain shows a field without a value.
 pub const NONE: &str = "none";
@@ -19,65 +19,65 @@ pub const NONE: &str = "none";
 const LAST_DATE: u64 = 253_402_300_799;
 
 /// The path and the formatted value of every field. `contract` is a name in the network file.
-pub fn leaves(view: &NetworkView, contract: &str, value: &Value) -> Vec<(String, String)> {
-    leaves_in(view, contract, None, value)
+pub fn leaves(mars: &Mars, contract: &str, value: &Value) -> Vec<(String, String)> {
+    leaves_in(mars, contract, None, value)
 }
 
 /// Like [`leaves`], for a contract whose amounts are all of the asset `base`.
 pub fn leaves_in(
-    view: &NetworkView,
+    mars: &Mars,
     contract: &str,
     base: Option<&AssetUnchecked>,
     value: &Value,
 ) -> Vec<(String, String)> {
-    Field { view, contract, base, path: String::new(), parent: &Value::Null }.leaves(value)
+    Field { mars, contract, base, path: String::new(), parent: &Value::Null }.leaves(value)
 }
 
 /// Like [`leaves`], for all parameters of a contract, including those that `params` omits.
-pub fn all_params(view: &NetworkView, contract: &str, params: &Value) -> Vec<(String, String)> {
-    let fields = leaves(view, contract, &json!({"update_params": {"params": params}})).into_iter();
+pub fn all_params(mars: &Mars, contract: &str, params: &Value) -> Vec<(String, String)> {
+    let fields = leaves(mars, contract, &json!({"update_params": {"params": params}})).into_iter();
     fields.map(|(path, text)| (path.trim_start_matches("update_params.params.").into(), text)).collect()
 }
 
 /// The name of a contract of the network, a plain word such as an address, or any other text in quotes.
-pub fn word(view: &NetworkView, text: &str) -> String {
-    let name = view.name(text);
+pub fn word(mars: &Mars, text: &str) -> String {
+    let name = mars.name(text);
     let is_plain =
         !text.is_empty() && text.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '_' | '.' | '-'));
     let is_ours = text == NONE
         || omitted::is_meaning(text)
-        || view.network().is_ok_and(|network| network.mars.contracts.contains_key(text));
+        || mars.network_file().is_ok_and(|network| network.mars.contracts.contains_key(text));
     if name != text || (is_plain && !is_ours) { name } else { quoted(text) }
 }
 
-pub fn coins(view: &NetworkView, coins: &[Coin]) -> String {
-    let coins = coins.iter().map(|coin| amount(view, &AssetUnchecked::native(&coin.denom), coin.amount));
+pub fn coins(mars: &Mars, coins: &[Coin]) -> String {
+    let coins = coins.iter().map(|coin| amount(mars, &AssetUnchecked::native(&coin.denom), coin.amount));
     coins.collect::<Vec<_>>().join(" and ")
 }
 
-pub fn amount(view: &NetworkView, asset: &AssetUnchecked, value: Uint128) -> String {
+pub fn amount(mars: &Mars, asset: &AssetUnchecked, value: Uint128) -> String {
     if let AssetUnchecked::Native(denom) = asset
-        && let Some(token) = view.token_behind(denom)
+        && let Some(token) = mars.token_behind(denom)
     {
         return format!("{} in coins", amount_text(value, token));
     }
-    match listed(view, asset) {
+    match listed(mars, asset) {
         Some(listed) => amount_text(value, listed),
         None => format!("{} base units of {}", decimal(value, 0), quoted(&asset.to_string())),
     }
 }
 
 /// The network's entry for an asset, if its symbol identifies it.
-fn listed<'a>(view: &'a NetworkView, asset: &AssetUnchecked) -> Option<&'a Asset> {
-    let listed = view.listed(asset)?;
+fn listed<'a>(mars: &'a Mars, asset: &AssetUnchecked) -> Option<&'a Asset> {
+    let listed = mars.listed(asset)?;
     let has_twin =
-        view.file_assets().iter().any(|other| other.symbol == listed.symbol && other.base != listed.base);
+        mars.file_assets().iter().any(|other| other.symbol == listed.symbol && other.base != listed.base);
     (!has_twin).then_some(listed)
 }
 
 /// A position in a message or configuration.
 struct Field<'a> {
-    view: &'a NetworkView,
+    mars: &'a Mars,
     contract: &'a str,
     base: Option<&'a AssetUnchecked>,
     path: String,
@@ -110,7 +110,7 @@ impl Field<'_> {
 
     fn text(&self, value: &Value) -> String {
         if let Ok(asset) = AssetUnchecked::deserialize(value) {
-            let symbol = listed(self.view, &asset).map(|listed| listed.symbol.clone());
+            let symbol = listed(self.mars, &asset).map(|listed| listed.symbol.clone());
             return symbol.unwrap_or_else(|| quoted(&asset.to_string()));
         }
         match value {
@@ -118,7 +118,7 @@ impl Field<'_> {
             Value::Array(list) => {
                 format!("[{}]", list.iter().map(|entry| self.text(entry)).collect::<Vec<_>>().join(", "))
             }
-            Value::String(text) => self.with_unit(text).unwrap_or_else(|| word(self.view, text)),
+            Value::String(text) => self.with_unit(text).unwrap_or_else(|| word(self.mars, text)),
             other => self.with_unit(&other.to_string()).unwrap_or_else(|| other.to_string()),
         }
     }
@@ -132,11 +132,12 @@ impl Field<'_> {
         let number = digits.parse::<Uint128>().ok().filter(|number| number.to_string() == digits)?;
         let small = u64::try_from(number.u128()).ok();
         let of = |asset: Option<AssetUnchecked>| match asset {
-            Some(asset) => amount(self.view, &asset, number),
+            Some(asset) => amount(self.mars, &asset, number),
             None => format!("{} base units", decimal(number, 0)),
         };
-        let token =
-            |name: &str| Some(AssetUnchecked::cw20(&self.view.network().ok()?.contract(name).ok()?.address));
+        let token = |name: &str| {
+            Some(AssetUnchecked::cw20(&self.mars.network_file().ok()?.contract(name).ok()?.address))
+        };
         Some(match unit {
             "number" => return None,
             "bps" => percent(Some(number)),

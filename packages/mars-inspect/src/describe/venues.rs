@@ -3,15 +3,14 @@
 use std::collections::BTreeSet;
 
 use cosmwasm_std::{CosmosMsg, WasmMsg, from_json};
-use mars_client::Any;
 use mars_client::chain::Chain;
 use mars_client::chain::governance::Proposal;
+use mars_client::{Any, Mars};
 use mars_types::delegator::{ConfigResponse, ExecuteMsg, QueryMsg, Venue};
 use mars_types::{Contract, treasury};
 
 use super::text::quoted;
 use super::{Description, chain_proposal};
-use crate::NetworkView;
 
 /// What a message does at a venue.
 enum Act {
@@ -26,24 +25,23 @@ enum Act {
 }
 
 /// Whether the messages are about another proposal, which their own simulation does not execute.
-pub fn are_involved(view: &NetworkView, messages: &[CosmosMsg]) -> bool {
-    messages.iter().any(|message| act(view, message).is_some())
+pub fn are_involved(mars: &Mars, messages: &[CosmosMsg]) -> bool {
+    messages.iter().any(|message| act(mars, message).is_some())
 }
 
 /// Never fails, so that nobody can hide a proposal by making a query fail. For `decided`, see
 /// [`chain_proposal::review`].
 pub async fn show(
-    view: &NetworkView,
-    chain: &Chain,
+    mars: &Mars,
     messages: &[CosmosMsg],
     decided: Option<u64>,
     descriptions: &mut [Description],
 ) {
     let mut shown = BTreeSet::new();
     for (message, description) in messages.iter().zip(descriptions) {
-        let proposal = match act(view, message) {
+        let proposal = match act(mars, message) {
             Some(Act::Vote { delegator, proposal }) if shown.insert((delegator.clone(), proposal)) => {
-                find(chain, delegator.as_deref(), proposal).await
+                find(mars.chain(), delegator.as_deref(), proposal).await
             }
             Some(Act::ProposeToChain(proposal)) => Ok(proposal),
             Some(Act::VoteInDao) => Err("it belongs to another DAO".into()),
@@ -51,7 +49,7 @@ pub async fn show(
         };
         match proposal {
             Ok(proposal) => {
-                let mut found = chain_proposal::review(view, chain, &proposal, decided).await.description;
+                let mut found = chain_proposal::review(mars, &proposal, decided).await.description;
                 description.warnings.append(&mut found.warnings);
                 description.details.push(found.to_string());
             }
@@ -74,10 +72,10 @@ async fn find(chain: &Chain, delegator: Option<&str>, id: u64) -> Result<Proposa
     chain.proposal(id).await.map_err(reason)
 }
 
-fn act(view: &NetworkView, message: &CosmosMsg) -> Option<Act> {
+fn act(mars: &Mars, message: &CosmosMsg) -> Option<Act> {
     let CosmosMsg::Wasm(WasmMsg::Execute { contract_addr, msg, .. }) = message else { return None };
     let address = contract_addr.to_ascii_lowercase();
-    match Contract::from_key(&view.name(&address)) {
+    match Contract::from_key(&mars.name(&address)) {
         Some(Contract::Treasury) => match from_json(msg).ok()? {
             treasury::ExecuteMsg::VoteChain { proposal, .. } => Some(Act::Vote { delegator: None, proposal }),
             treasury::ExecuteMsg::CallDao { .. } => Some(Act::VoteInDao),

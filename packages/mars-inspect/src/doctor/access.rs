@@ -4,13 +4,12 @@ use std::collections::BTreeMap;
 
 use cw_ownable::Ownership;
 use mars_client::chain::Chain;
-use mars_client::contracts::{guardian, older};
 use mars_client::deploy::is_for_tests;
-use mars_client::network::Network;
 use mars_client::network::names::{BRIDGE, DAO};
 use mars_client::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
+use mars_client::protocol::{guardian, older};
 use mars_client::tx::message;
-use mars_client::{AccountId, Error, Kind};
+use mars_client::{AccountId, Error, Kind, Mars};
 use mars_deploy::test_accounts;
 use mars_format::figures::{span, utc};
 use mars_types::Contract;
@@ -36,30 +35,28 @@ impl<'a> Findings<'a> {
 }
 
 impl Checkup {
-    pub(super) async fn access(
-        &mut self,
-        chain: &Chain,
-        network: &Network,
-        deployed: &[Deployed<'_>],
-        now: u64,
-    ) {
+    pub(super) async fn access(&mut self, mars: &Mars, deployed: &[Deployed<'_>], now: u64) {
         let Some(dao) = deployed.iter().find(|contract| contract.name == DAO) else {
             return;
         };
         let address = &dao.listed.address;
         self.admins(deployed, address);
-        self.owners(chain, network, deployed, address).await;
-        match chain.smart::<governance::ConfigResponse>(address, &governance::QueryMsg::Config {}).await {
+        self.owners(mars, deployed, address).await;
+        match mars
+            .chain()
+            .smart::<governance::ConfigResponse>(address, &governance::QueryMsg::Config {})
+            .await
+        {
             Ok(config) => {
                 self.has_test_pace = config.pace == Pace::Test;
-                self.record_unless_for_tests(network, "pace", pace(config.pace, &config.params));
+                self.record_unless_for_tests(mars.network(), "pace", pace(config.pace, &config.params));
                 if !self.has_test_pace {
-                    self.quorums(chain, address, &config.params).await;
+                    self.quorums(mars.chain(), address, &config.params).await;
                 }
             }
             Err(error) => self.record("pace", Err(error.to_string())),
         }
-        self.guardians(chain, network, deployed, dao, now).await;
+        self.guardians(mars, deployed, dao, now).await;
     }
 
     /// The warning has no figures, or the rehearsal of any change of a quorum would report it as new.
@@ -88,7 +85,7 @@ impl Checkup {
         );
     }
 
-    async fn owners(&mut self, chain: &Chain, network: &Network, deployed: &[Deployed<'_>], dao: &str) {
+    async fn owners(&mut self, mars: &Mars, deployed: &[Deployed<'_>], dao: &str) {
         let mut problems = Findings::default();
         let mut fine = "the MarsDAO".to_string();
         for Deployed { name, listed, .. } in deployed {
@@ -96,14 +93,15 @@ impl Checkup {
             if Contract::from_key(name).and_then(|contract| contract.info().role).is_none() {
                 continue;
             }
-            match chain
+            match mars
+                .chain()
                 .smart(&listed.address, &json!({"ownership": {}}))
                 .await
                 .map(|found| stranger(&found, dao))
             {
                 Ok(None) => {}
                 // There its owner lists channels as soon as a relayer has opened them.
-                Ok(Some(_)) if *name == BRIDGE && is_for_tests(network) => {
+                Ok(Some(_)) if *name == BRIDGE && is_for_tests(mars.network()) => {
                     fine.push_str("; for tests only, the bridge has another");
                 }
                 Ok(Some(problem)) => problems.add(name, problem),
@@ -113,14 +111,7 @@ impl Checkup {
         self.record_all("owners", &problems.lines(), fine);
     }
 
-    async fn guardians(
-        &mut self,
-        chain: &Chain,
-        network: &Network,
-        deployed: &[Deployed<'_>],
-        dao: &Deployed<'_>,
-        now: u64,
-    ) {
+    async fn guardians(&mut self, mars: &Mars, deployed: &[Deployed<'_>], dao: &Deployed<'_>, now: u64) {
         let mut problems = Findings::default();
         // The latest sunset of each guardian.
         let mut sunsets: BTreeMap<String, u64> = BTreeMap::new();
@@ -129,7 +120,7 @@ impl Checkup {
             if guardian::contracts().all(|guarded| guarded != *name) {
                 continue;
             }
-            match guardian::query(chain, &listed.address).await {
+            match guardian::query(mars.chain(), &listed.address).await {
                 Ok(Some(guardian)) => {
                     acting.extend((now < guardian.sunset).then(|| (*name, guardian.address.clone())));
                     let latest = sunsets.entry(guardian.address).or_default();
@@ -145,16 +136,21 @@ impl Checkup {
                 fine.push(format!("{address} has had no power since {}", utc(sunset)));
                 continue;
             }
-            match fitness(chain, network, &address, &dao.info.creator).await {
+            match fitness(mars, &address, &dao.info.creator).await {
                 Ok(Ok(kind)) => fine.push(format!("{address}, {kind}, until {}", utc(sunset))),
                 Ok(Err(weakness)) => problems.push(format!("{address} {weakness}")),
                 Err(error) => problems.push(error.to_string()),
             }
         }
         let found = if problems.is_empty() { Ok(fine.join("; ")) } else { Err(problems.join("; ")) };
-        self.record_unless_for_tests(network, "guardians", found);
-        let room = older::max_messages(chain, &dao.listed.address).await.map_err(|error| error.to_string());
-        self.record_unless_for_practice(network, "one guardian", room.and_then(|room| split(&acting, room)));
+        self.record_unless_for_tests(mars.network(), "guardians", found);
+        let room =
+            older::max_messages(mars.chain(), &dao.listed.address).await.map_err(|error| error.to_string());
+        self.record_unless_for_practice(
+            mars.network(),
+            "one guardian",
+            room.and_then(|room| split(&acting, room)),
+        );
     }
 }
 
@@ -187,18 +183,17 @@ pub fn stranger(ownership: &Ownership<String>, dao: &str) -> Option<String> {
 
 /// The guardian's account type, or the reason it is unsuitable.
 async fn fitness(
-    chain: &Chain,
-    network: &Network,
+    mars: &Mars,
     address: &str,
     deployer: &str,
 ) -> Result<Result<&'static str, &'static str>, Error> {
-    if test_accounts::require_unpublished(network, address, address).is_err() {
+    if test_accounts::require_unpublished(mars.network(), address, address).is_err() {
         return Ok(Err("is a published test account"));
     }
     if address == deployer {
         return Ok(Err("is also the deployer"));
     }
-    let key = match chain.account_with_key(address).await {
+    let key = match mars.chain().account_with_key(address).await {
         Err(error) if error.kind() == Kind::NotFound => {
             return Ok(Err("cannot sign until it has received coins"));
         }

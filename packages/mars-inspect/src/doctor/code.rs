@@ -1,11 +1,11 @@
 //! Checks that the contracts exist and run the code that the network file lists, in a version that marsd supports.
 
 use mars_client::chain::Chain;
-use mars_client::contracts::older;
-use mars_client::network::{Contract, Network};
+use mars_client::network::Contract;
 use mars_client::proto::cosmos::base::query::v1beta1::PageRequest;
 use mars_client::proto::cosmwasm::wasm::v1::{ContractInfo, QueryCodesRequest, QueryCodesResponse};
-use mars_client::{Error, Kind};
+use mars_client::protocol::older;
+use mars_client::{Error, Kind, Mars};
 use mars_deploy::releases::{Released, VERSION};
 
 use super::{Checkup, contracts};
@@ -18,10 +18,10 @@ pub struct Deployed<'a> {
 }
 
 impl Checkup {
-    pub(super) async fn contracts<'a>(&mut self, chain: &Chain, network: &'a Network) -> Vec<Deployed<'a>> {
+    pub(super) async fn contracts<'a>(&mut self, mars: &'a Mars) -> Vec<Deployed<'a>> {
         let mut deployed = vec![];
-        for name in contracts(network) {
-            let found = Deployed::find(chain, network, name).await;
+        for name in contracts(mars.network()) {
+            let found = Deployed::find(mars, name).await;
             self.record(
                 format!("contract {name}"),
                 found.as_ref().map_err(String::clone).and_then(Deployed::code_id),
@@ -71,9 +71,9 @@ impl Checkup {
 }
 
 impl<'a> Deployed<'a> {
-    async fn find(chain: &Chain, network: &'a Network, name: &'a str) -> Result<Self, String> {
-        let listed = network.contract(name).map_err(|error| error.to_string())?;
-        match chain.contract_info(&listed.address).await {
+    async fn find(mars: &'a Mars, name: &'a str) -> Result<Self, String> {
+        let listed = mars.network().contract(name).map_err(|error| error.to_string())?;
+        match mars.chain().contract_info(&listed.address).await {
             Ok(info) => Ok(Self { name, listed, info }),
             Err(error) if error.kind() == Kind::NotFound => {
                 Err(format!("there is no contract at {}", listed.address))

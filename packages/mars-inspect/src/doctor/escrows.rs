@@ -1,20 +1,17 @@
 //! Checks that other chains still hold the coins behind the protocol's vouchers, and would release them.
 
-use mars_client::chain::Chain;
+use mars_client::Mars;
 use mars_client::interchain::escrow::{self, Probe};
-use mars_client::network::Network;
 
 use super::{Checkup, NOT_CHECKED};
 
 impl Checkup {
     /// Only a shortfall or a freeze is a problem: somebody else's node must not fail the checkup by being down.
-    pub(super) async fn escrows(&mut self, chain: &Chain, network: &Network) {
+    pub(super) async fn escrows(&mut self, mars: &Mars) {
         // Other checks report a contract that does not answer.
-        for voucher in escrow::vouchers(chain, network).await.unwrap_or_default() {
-            let (verdict, Probe { freeze, .. }) = tokio::join!(
-                escrow::check(chain, network, &voucher.base),
-                escrow::probe(chain, network, &voucher.base)
-            );
+        for voucher in escrow::vouchers(mars).await.unwrap_or_default() {
+            let (verdict, Probe { freeze, .. }) =
+                tokio::join!(escrow::check(mars, &voucher.base), escrow::probe(mars, &voucher.base));
             let is_short = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.shortfall().is_zero());
             let holds_coins = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.escrow.is_zero());
             let figures = verdict

@@ -1,44 +1,34 @@
 //! Checks that prices depend on enough feeders, and that the price of XMS is guarded.
 
 use cosmwasm_std::Decimal;
-use mars_client::chain::Chain;
+use mars_client::Mars;
 use mars_client::deploy::MIN_FEEDERS;
 use mars_client::network::Network;
-use mars_client::network::names::ORACLE;
 use mars_deploy::test_accounts;
+use mars_format::refusal::Readable;
 use mars_types::AssetUnchecked;
-use mars_types::oracle::{self, Source, SourceEntry, SourcesResponse};
+use mars_types::oracle::{self, Source, SourceEntry};
 
 use super::Checkup;
-use crate::NetworkView;
-use crate::query::ask;
 
 impl Checkup {
-    pub(super) async fn feeders(
-        &mut self,
-        view: &NetworkView,
-        chain: &Chain,
-        network: &Network,
-        sole_coin: Option<&AssetUnchecked>,
-    ) {
-        let Ok(xms) = network.contract("xms") else {
+    pub(super) async fn feeders(&mut self, mars: &Mars, sole_coin: Option<&AssetUnchecked>) {
+        let Ok(xms) = mars.network().contract("xms") else {
             return;
         };
-        let query =
-            oracle::QueryMsg::Sources { start_after: None, limit: u32::try_from(oracle::MAX_ASSETS).ok() };
-        match ask::<SourcesResponse>(view, chain, ORACLE, &query).await {
+        match mars.oracle().sources(None, u32::try_from(oracle::MAX_ASSETS).ok()).await {
             Err(failure) => self.record("feeders", Err(failure.text())),
             Ok(response) => {
                 for SourceEntry { asset, source, .. } in response.sources {
-                    let name = format!("feeders of {}", view.symbol(&asset));
+                    let name = format!("feeders of {}", mars.symbol(&asset));
                     let asset = AssetUnchecked::from(asset);
                     let found = match source {
                         Source::Fixed { price } if price == Decimal::one() && sole_coin == Some(&asset) => {
                             Ok("none: it alone backs USDM, one for one".into())
                         }
-                        _ => judge(network, &source, asset == AssetUnchecked::cw20(&xms.address)),
+                        _ => judge(mars.network(), &source, asset == AssetUnchecked::cw20(&xms.address)),
                     };
-                    self.record_unless_for_tests(network, &name, found);
+                    self.record_unless_for_tests(mars.network(), &name, found);
                 }
             }
         }

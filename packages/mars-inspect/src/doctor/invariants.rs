@@ -1,22 +1,21 @@
 //! Checks that the accounts of each contract add up, and says what is too long to check.
 
-use mars_client::chain::Chain;
-use mars_client::contracts::invariants::{self, Audit, Gap};
-use mars_client::network::Network;
+use mars_client::Mars;
+use mars_client::protocol::invariants::{self, Audit, Gap};
 use mars_format::figures::{count, length};
+use mars_format::refusal::Readable;
 
 use super::{Checkup, contracts};
-use crate::InspectError;
 
 impl Checkup {
-    pub(super) async fn invariants(&mut self, chain: &Chain, network: &Network) {
-        for contract in contracts(network) {
+    pub(super) async fn invariants(&mut self, mars: &Mars) {
+        for contract in contracts(mars.network()) {
             let name = format!("invariants of {contract}");
-            let audit = invariants::audit(chain, network, contract).await;
+            let audit = invariants::audit(mars, contract).await;
             if let Ok(Audit { gap: Some(gap @ Gap::TreasuryOutOfGas), .. }) = &audit {
                 self.warn(&name, format!("not checked in the treasury: {gap}"));
             }
-            self.record(name, audit.map_err(|error| InspectError::from(error).text()).and_then(verdict));
+            self.record(name, audit.map_err(|error| error.text()).and_then(verdict));
         }
     }
 }

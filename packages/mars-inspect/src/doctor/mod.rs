@@ -20,22 +20,20 @@ use std::fmt;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use mars_client::chain::{Chain, Status};
-use mars_client::coins::Coins;
-use mars_client::contracts::queue::Waiting;
 use mars_client::deploy::is_for_tests;
 use mars_client::network::{Api, Network};
 use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
+use mars_client::protocol::queue::Waiting;
+use mars_client::{Error, Mars};
 use mars_format::figures::{count, length, span};
+use mars_format::refusal::Readable;
 use mars_types::Contract;
-use mars_types::oracle::{self, PricesResponse};
-use mars_types::treasury::{self, AssetsResponse};
+use mars_types::oracle::PricesResponse;
 
 use self::code::Deployed;
 use self::probe::{connect, cors, http, is_tls, not_probed};
 use crate::oracle::reports::{price_age, sources, why_no_price};
-use crate::query::ask;
 use crate::switches::{self, Switch};
-use crate::{InspectError, NetworkView};
 
 /// The clients read the blocks of versions that start like these.
 const SUPPORTED_COMETBFT: [&str; 2] = ["0.38.", "1."];
@@ -92,36 +90,34 @@ struct Checkup {
 }
 
 /// Runs all checks.
-pub async fn check(view: &NetworkView) -> Result<Findings, InspectError> {
+pub async fn check(mars: &Mars) -> Result<Findings, Error> {
     let mut checkup = Checkup::default();
     let network = checkup.add(
         "network file",
-        view.network()
-            .map_err(InspectError::from)
-            .map(|network| (network, format!("{} ({})", view.network_path().display(), network.chain_id))),
+        mars.network_file()
+            .map(|network| (network, format!("{} ({})", mars.network_path().display(), network.chain_id))),
     );
-    let chain = view.chain()?;
     let status = checkup.add(
         "RPC",
-        chain.status().await.map_err(InspectError::from).map(|status| {
-            let text = format!("{} answers", chain.node());
+        mars.chain().status().await.map(|status| {
+            let text = format!("{} answers", mars.chain().node());
             (status, text)
         }),
     );
     if let Some(status) = &status {
-        checkup.node(view, &chain, status).await;
+        checkup.node(mars, status).await;
     }
-    checkup.record("CORS of RPC", cors(chain.node(), "/status").await);
+    checkup.record("CORS of RPC", cors(mars.chain().node(), "/status").await);
     if let Some(network) = network {
         checkup.servers(network).await;
         if let Some(status) = &status {
-            checkup.fees(&chain, network).await;
-            let deployed = checkup.contracts(&chain, network).await;
-            checkup.versions(&chain, &deployed).await;
-            checkup.checksums(&chain, &deployed).await;
-            checkup.protocol(view, &chain, network, &deployed, status.block_time).await;
-            checkup.escrows(&chain, network).await;
-            for (name, found) in chain_security::check(view, &chain).await {
+            checkup.fees(mars).await;
+            let deployed = checkup.contracts(mars).await;
+            checkup.versions(mars.chain(), &deployed).await;
+            checkup.checksums(mars.chain(), &deployed).await;
+            checkup.protocol(mars, &deployed, status.block_time).await;
+            checkup.escrows(mars).await;
+            for (name, found) in chain_security::check(mars).await {
                 checkup.record(name, found);
             }
         }
@@ -131,36 +127,29 @@ pub async fn check(view: &NetworkView) -> Result<Findings, InspectError> {
 
 /// What is wrong with the protocol, by check, including what a network for tests may get away with. Leaves out the
 /// node, the chain, and code that is newer than the network file.
-pub async fn concerns(view: &NetworkView, chain: &Chain, now: u64) -> Result<Concerns, InspectError> {
-    let (network, mut checkup) = (view.network()?, Checkup::default());
-    let deployed = Checkup::default().contracts(chain, network).await;
-    checkup.protocol(view, chain, network, &deployed, now).await;
+pub async fn concerns(mars: &Mars, now: u64) -> Result<Concerns, Error> {
+    let mut checkup = Checkup::default();
+    let deployed = Checkup::default().contracts(mars).await;
+    checkup.protocol(mars, &deployed, now).await;
     Ok(checkup.concerns)
 }
 
 impl Checkup {
     /// Every check that is added here also judges proposals, in `marsd query gov rehearse`.
-    async fn protocol(
-        &mut self,
-        view: &NetworkView,
-        chain: &Chain,
-        network: &Network,
-        deployed: &[Deployed<'_>],
-        now: u64,
-    ) {
-        self.access(chain, network, deployed, now).await;
-        self.wiring(view, chain, network, deployed).await;
-        let sole_coin = self.backing(view, chain, network).await;
-        self.feeders(view, chain, network, sole_coin.as_ref()).await;
-        self.decimals(view, chain).await;
-        self.genesis(view, chain, network).await;
-        self.positions(view, chain, network).await;
-        self.reserve_limits(view, chain, network).await;
-        self.routes(view, chain, network).await;
-        self.prices(view, chain).await;
-        self.pauses(view, chain).await;
-        self.queue(chain, network, now).await;
-        self.invariants(chain, network).await;
+    async fn protocol(&mut self, mars: &Mars, deployed: &[Deployed<'_>], now: u64) {
+        self.access(mars, deployed, now).await;
+        self.wiring(mars, deployed).await;
+        let sole_coin = self.backing(mars).await;
+        self.feeders(mars, sole_coin.as_ref()).await;
+        self.decimals(mars).await;
+        self.genesis(mars).await;
+        self.positions(mars).await;
+        self.reserve_limits(mars).await;
+        self.routes(mars).await;
+        self.prices(mars).await;
+        self.pauses(mars).await;
+        self.queue(mars, now).await;
+        self.invariants(mars).await;
     }
 
     fn record(&mut self, name: impl Into<String>, found: Result<String, String>) {
@@ -212,7 +201,7 @@ impl Checkup {
     }
 
     /// Records a check and returns its value if it succeeded.
-    fn add<T>(&mut self, name: &str, found: Result<(T, String), InspectError>) -> Option<T> {
+    fn add<T>(&mut self, name: &str, found: Result<(T, String), Error>) -> Option<T> {
         match found {
             Ok((value, text)) => {
                 self.record(name, Ok(text));
@@ -225,10 +214,10 @@ impl Checkup {
         }
     }
 
-    async fn node(&mut self, view: &NetworkView, chain: &Chain, status: &Status) {
+    async fn node(&mut self, mars: &Mars, status: &Status) {
         self.record(
             "chain id",
-            match view.chain_id() {
+            match mars.chain_id() {
                 Some(expected) if expected != status.chain_id => {
                     Err(format!("the node runs {}, not {expected}", status.chain_id))
                 }
@@ -258,7 +247,7 @@ impl Checkup {
                 Ok(format!("height {}", status.height))
             },
         );
-        let next = next_block(chain, status.height).await;
+        let next = next_block(mars.chain(), status.height).await;
         // If blocks are produced for transactions only, the latest one can be old.
         let clock = match &next {
             Ok(Next::WaitsForTxs) => {
@@ -296,18 +285,18 @@ impl Checkup {
         }
     }
 
-    async fn fees(&mut self, chain: &Chain, network: &Network) {
-        let Some(token) = network.fees.fee_tokens.first() else {
+    async fn fees(&mut self, mars: &Mars) {
+        let Some(token) = mars.network().fees.fee_tokens.first() else {
             self.record("fee coin", Err("the network file has no fees.fee_tokens".into()));
             return;
         };
         // Not the supply of all coins, which anyone can make long.
         let request = QuerySupplyOfRequest { denom: token.denom.clone() };
-        let supply = chain.query("/cosmos.bank.v1beta1.Query/SupplyOf", &request).await;
+        let supply = mars.chain().query("/cosmos.bank.v1beta1.Query/SupplyOf", &request).await;
         self.record(
             "fee coin",
             supply.map_err(|e| e.to_string()).and_then(|supply: QuerySupplyOfResponse| {
-                Coins::of(network).check_listed_gas_prices().map_err(|e| e.to_string())?;
+                mars.coins().check_listed_gas_prices().map_err(|e| e.to_string())?;
                 let price = token.gas_price().map_err(|e| e.to_string())?;
                 match supply.amount.is_some_and(|coin| coin.amount != "0") {
                     true => Ok(format!("{} {} per unit of gas", price.amount, token.denom)),
@@ -318,8 +307,8 @@ impl Checkup {
     }
 
     /// Checks that XMS and every asset accepted by the treasury has a price.
-    async fn prices(&mut self, view: &NetworkView, chain: &Chain) {
-        match tokio::try_join!(prices(view, chain), sources(view, chain)) {
+    async fn prices(&mut self, mars: &Mars) {
+        match tokio::try_join!(prices(mars), sources(mars)) {
             Err(failure) => self.record("prices", Err(failure.text())),
             Ok((answer, sources)) => {
                 for entry in answer.prices {
@@ -328,23 +317,23 @@ impl Checkup {
                         (Some(price), _) => {
                             Ok(format!("{} USD, {}", price.median, price_age(&sources, &entry.asset, &price)))
                         }
-                        (None, Some(refusal)) => Err(why_no_price(view, chain, &entry.asset, &refusal).await),
+                        (None, Some(refusal)) => Err(why_no_price(mars, &entry.asset, &refusal).await),
                         (None, None) => Err("no answer".into()),
                     };
-                    self.record(format!("price of {}", view.symbol(&entry.asset)), found);
+                    self.record(format!("price of {}", mars.symbol(&entry.asset)), found);
                 }
             }
         }
     }
 
     /// Checks that nothing is paused.
-    async fn pauses(&mut self, view: &NetworkView, chain: &Chain) {
-        match switches::all(view, chain).await {
+    async fn pauses(&mut self, mars: &Mars) {
+        match switches::all(mars).await {
             Err(failure) => self.record("pauses", Err(failure.text())),
             Ok(all) => {
                 let paused: Vec<&Switch> = all.iter().filter(|switch| switch.paused).collect();
                 for switch in &paused {
-                    self.record(switch.stops(view), Err(format!("paused until {}", switch.until())));
+                    self.record(switch.stops(mars), Err(format!("paused until {}", switch.until())));
                 }
                 if paused.is_empty() {
                     self.record(
@@ -357,15 +346,15 @@ impl Checkup {
     }
 
     /// Warns if nobody settles the redemption queue. One look cannot tell whether a keeper is about to.
-    async fn queue(&mut self, chain: &Chain, network: &Network, now: u64) {
-        let Ok(treasury) = network.contract("treasury") else { return };
-        let found = match Waiting::query(chain, &treasury.address).await {
+    async fn queue(&mut self, mars: &Mars, now: u64) {
+        let Ok(treasury) = mars.network().contract("treasury") else { return };
+        let found = match Waiting::query(mars.chain(), &treasury.address).await {
             Ok(None) => return,
             Ok(Some(waiting)) => match waiting.neglect(now) {
                 Some(neglect) => return self.record_warning("redemption queue", neglect),
                 None => Ok("no payment is overdue".into()),
             },
-            Err(error) => Err(InspectError::from(error).text()),
+            Err(error) => Err(error.text()),
         };
         self.record("redemption queue", found);
     }
@@ -421,13 +410,13 @@ fn drift(block_time: u64) -> Result<String, String> {
     Ok(format!("{} from the latest block", span(drift)))
 }
 
-async fn prices(view: &NetworkView, chain: &Chain) -> Result<PricesResponse, InspectError> {
-    let held: AssetsResponse = ask(view, chain, "treasury", &treasury::QueryMsg::Assets {}).await?;
+async fn prices(mars: &Mars) -> Result<PricesResponse, Error> {
+    let held = mars.treasury().assets().await?;
     let listed = held.assets.into_iter().filter(|entry| entry.listed).map(|entry| entry.asset.into());
-    let xms = mars_types::AssetUnchecked::cw20(&view.network()?.contract("xms")?.address);
+    let xms = mars_types::AssetUnchecked::cw20(mars.contract("xms")?);
     let mut assets: Vec<mars_types::AssetUnchecked> = listed.collect();
     if !assets.contains(&xms) {
         assets.push(xms);
     }
-    ask(view, chain, "oracle", &oracle::QueryMsg::Prices { assets, market: None }).await
+    mars.oracle().prices(assets, None).await
 }

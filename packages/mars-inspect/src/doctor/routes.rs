@@ -1,37 +1,30 @@
 //! Checks the Hyperlane contract and its routes. Only a keeper compares their escrows with the remote supply.
 
-use mars_client::chain::Chain;
 use mars_client::interchain::hyperlane::Hyperlane;
 use mars_client::interchain::hyperlane::registry::is_registered;
-use mars_client::network::Network;
 use mars_client::network::names::HYPERLANE;
+use mars_client::{Error, Mars};
 use mars_format::figures::{count, length};
+use mars_format::refusal::Readable;
 use mars_types::hyperlane::RouteResponse;
 
 use super::Checkup;
-use crate::view::token;
-use crate::{InspectError, NetworkView};
 
 const CHECK: &str = "Hyperlane routes";
 
 impl Checkup {
-    pub(super) async fn routes(&mut self, view: &NetworkView, chain: &Chain, network: &Network) {
-        if network.contract(HYPERLANE).is_ok()
-            && let Err(failure) = self.check_routes(view, chain, network).await
+    pub(super) async fn routes(&mut self, mars: &Mars) {
+        if mars.has(HYPERLANE)
+            && let Err(failure) = self.check_routes(mars).await
         {
             self.record(CHECK, Err(failure.text()));
         }
     }
 
-    async fn check_routes(
-        &mut self,
-        view: &NetworkView,
-        chain: &Chain,
-        network: &Network,
-    ) -> Result<(), InspectError> {
-        let Hyperlane { config, state, .. } = Hyperlane::query(chain, network).await?;
+    async fn check_routes(&mut self, mars: &Mars) -> Result<(), Error> {
+        let Hyperlane { config, state, .. } = Hyperlane::query(mars).await?;
         // The proposal for the first route registers the contract.
-        let found = match state.routes.is_empty() || is_registered(chain, network).await? {
+        let found = match state.routes.is_empty() || is_registered(mars).await? {
             true => {
                 Ok(format!("{} from domain {}", count(length(state.routes.len()), "route"), config.domain))
             }
@@ -41,9 +34,9 @@ impl Checkup {
                     .into())
             }
         };
-        self.record_unless_for_practice(network, CHECK, found);
+        self.record_unless_for_practice(mars.network(), CHECK, found);
         for RouteResponse { terms, escrow, .. } in state.routes {
-            let (domain, escrow) = (terms.domain, token(view, "usdm", escrow)?);
+            let (domain, escrow) = (terms.domain, mars.show_token("usdm", escrow)?);
             let found = match terms.threshold {
                 1 => Err(format!("a single validator can take the escrow of {escrow}")),
                 threshold => Ok(format!(
@@ -51,7 +44,7 @@ impl Checkup {
                     terms.validators.len()
                 )),
             };
-            self.record_unless_for_practice(network, &format!("route to {}", terms.name), found);
+            self.record_unless_for_practice(mars.network(), &format!("route to {}", terms.name), found);
         }
         Ok(())
     }

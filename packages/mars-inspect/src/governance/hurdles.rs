@@ -4,21 +4,17 @@ use std::time::Duration;
 
 use cosmwasm_std::{CosmosMsg, Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
-use mars_client::chain::Chain;
-use mars_client::contracts::older;
-use mars_client::network::names::{DAO, STAKING};
+use mars_client::network::names::DAO;
+use mars_client::protocol::older;
+use mars_client::{Error, Mars};
 use mars_format::figures::span;
 use mars_types::governance::{
     ConfigResponse, Params, QueryMsg, TimelockReason, TimelockResponse, WeightResponse,
 };
-use mars_types::staking::{self, StakerResponse};
 use mars_types::voting::VotingPowerResponse;
 use tokio::time::sleep;
 
 use super::quorums;
-use crate::query::ask;
-use crate::view::token;
-use crate::{InspectError, NetworkView};
 
 /// How long a new stake gets to reach the next block.
 const POLLS: u32 = 30;
@@ -35,24 +31,22 @@ pub struct Hurdles {
 
 impl Hurdles {
     pub async fn query(
-        view: &NetworkView,
-        chain: &Chain,
+        mars: &Mars,
         messages: &[CosmosMsg],
         timelock: Option<TimelockResponse>,
-    ) -> Result<Self, InspectError> {
-        let weight: WeightResponse =
-            ask(view, chain, DAO, &QueryMsg::Weight { messages: messages.into() }).await?;
-        let ConfigResponse { params, xms, .. } = ask(view, chain, DAO, &QueryMsg::Config {}).await?;
+    ) -> Result<Self, Error> {
+        let weight = mars.governance().weight(messages.into()).await?;
+        let ConfigResponse { params, xms, .. } = mars.governance().config().await?;
         let TokenInfoResponse { total_supply, .. } =
-            chain.smart(xms.as_str(), &Cw20QueryMsg::TokenInfo {}).await?;
+            mars.chain().smart(xms.as_str(), &Cw20QueryMsg::TokenInfo {}).await?;
         let usual = if weight.heavy { params.heavy_quorum } else { params.quorum };
         // A proposal that raises the heavy quorum must reach the new one.
-        let raised = quorums::proposed(view, messages, "heavy_quorum");
+        let raised = quorums::proposed(mars, messages, "heavy_quorum");
         let share = raised.into_iter().fold(usual.0.into(), u64::max);
         let quorum = total_supply.checked_mul_ceil(Decimal::bps(share)).unwrap_or(Uint128::MAX);
-        let dao = &view.network()?.contract(DAO)?.address;
+        let dao = mars.contract(DAO)?;
         let needs_staker_majority =
-            weight.heavy || older::tallies_light_proposals(chain, dao, &params).await?;
+            weight.heavy || older::tallies_light_proposals(mars.chain(), dao, &params).await?;
         let timelock = timelock.filter(|_| !messages.is_empty());
         Ok(Self { weight, quorum, timelock, needs_staker_majority, params })
     }
@@ -64,15 +58,15 @@ impl Hurdles {
     }
 
     /// `power` is the proposer's.
-    pub fn text(&self, view: &NetworkView, power: Option<Uint128>) -> Result<String, InspectError> {
-        let quorum = token(view, "xms", self.quorum)?;
+    pub fn text(&self, mars: &Mars, power: Option<Uint128>) -> Result<String, Error> {
+        let quorum = mars.show_token("xms", self.quorum)?;
         let (weight, level) = if self.weight.heavy { ("heavy", "high ") } else { ("light", "low ") };
         let level = if self.params.quorum == self.params.heavy_quorum { "" } else { level };
         let majority =
             if self.needs_staker_majority { ", and a majority of the circulating votes" } else { "" };
         let mut lines = vec![format!("{weight}: needs the {level}quorum, {quorum} in favor{majority}")];
         if let Some(power) = power.filter(|power| *power < self.quorum) {
-            let power = token(view, "xms", power)?;
+            let power = mars.show_token("xms", power)?;
             lines.push(format!(
                 "your votes: {power}, so it needs other voters; XMS that is staked later does not count"
             ));
@@ -88,16 +82,15 @@ impl Hurdles {
 }
 
 /// An account's votes for a new proposal. Stake counts from the next block, so this waits for that if it is near.
-pub async fn power(view: &NetworkView, chain: &Chain, account: &str) -> Result<Uint128, InspectError> {
-    let staker: StakerResponse =
-        ask(view, chain, STAKING, &staking::QueryMsg::Staker { address: account.into() }).await?;
+pub async fn power(mars: &Mars, account: &str) -> Result<Uint128, Error> {
+    let staker = mars.staking().staker(account.into()).await?;
     let query = QueryMsg::Power { address: account.into(), height: None };
     for _ in 0..POLLS {
-        let VotingPowerResponse { power } = ask(view, chain, DAO, &query).await?;
+        let VotingPowerResponse { power } = mars.ask(DAO, &query).await?;
         if power >= staker.power {
             return Ok(power);
         }
-        if chain.waits_for_txs().await? {
+        if mars.chain().waits_for_txs().await? {
             break;
         }
         sleep(POLL_INTERVAL).await;

@@ -1,7 +1,7 @@
 //! Where a proposal of the MarsDAO stands, and what it needs to pass.
 
 pub mod hurdles;
-pub mod open;
+pub mod latest;
 pub mod quorums;
 pub mod simulation;
 pub mod standing;

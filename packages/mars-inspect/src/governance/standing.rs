@@ -1,14 +1,10 @@
 //! Says why a proposal has its status, and what happens next.
 
-use mars_client::chain::Chain;
-use mars_client::contracts::older;
 use mars_client::network::names::DAO;
+use mars_client::protocol::older;
+use mars_client::{Error, Mars};
 use mars_format::figures::utc;
-use mars_types::governance::{ProposalResponse, QueryMsg, Status, Tally, TimelockResponse};
-
-use crate::query::ask;
-use crate::view::token;
-use crate::{InspectError, NetworkView};
+use mars_types::governance::{ProposalResponse, Status, Tally, TimelockResponse};
 
 /// A proposal, with what decides its outcome.
 pub struct Standing {
@@ -20,13 +16,13 @@ pub struct Standing {
 }
 
 impl Standing {
-    pub async fn query(view: &NetworkView, chain: &Chain, id: u64) -> Result<Self, InspectError> {
-        let proposal: ProposalResponse = ask(view, chain, DAO, &QueryMsg::Proposal { proposal: id }).await?;
-        let dao = &view.network()?.contract(DAO)?.address;
-        let circulating = older::circulating_votes(chain, dao, id).await?;
+    pub async fn query(mars: &Mars, id: u64) -> Result<Self, Error> {
+        let proposal = mars.governance().proposal(id).await?;
+        let dao = mars.contract(DAO)?;
+        let circulating = older::circulating_votes(mars.chain(), dao, id).await?;
         let unqueued = matches!(proposal.status, Status::Pending | Status::Active | Status::Succeeded);
         let timelock = match unqueued && !proposal.messages.is_empty() {
-            true => older::timelock(chain, dao, &proposal.messages).await?,
+            true => older::timelock(mars.chain(), dao, &proposal.messages).await?,
             false => None,
         };
         Ok(Self { proposal, circulating, timelock })
@@ -38,11 +34,15 @@ impl Standing {
         self.proposal.eta.unwrap_or(self.proposal.ends).max(now).saturating_add(timelock)
     }
 
-    pub fn explain(&self, view: &NetworkView) -> Result<String, InspectError> {
+    pub fn explain(&self, mars: &Mars) -> Result<String, Error> {
         let ProposalResponse { proposal: id, status, quorum, tally, starts, ends, expires, .. } =
             self.proposal;
-        let votes = |Tally { votes_for, against, .. }| -> Result<String, InspectError> {
-            Ok(format!("{} for and {} against", token(view, "xms", votes_for)?, token(view, "xms", against)?))
+        let votes = |Tally { votes_for, against, .. }| -> Result<String, Error> {
+            Ok(format!(
+                "{} for and {} against",
+                mars.show_token("xms", votes_for)?,
+                mars.show_token("xms", against)?
+            ))
         };
         let ended = format!("voting ended at {} with {}", utc(ends), votes(tally)?);
         let next = |step: &str| format!("next: {}", step_command(&format!("{step} {id}")));
@@ -50,7 +50,7 @@ impl Standing {
             Status::Pending => format!("voting begins at {}; see marsd tx gov vote --help", utc(starts)),
             Status::Active => format!("voting ends at {}; see marsd tx gov vote --help", utc(ends)),
             Status::Defeated if tally.votes_for < quorum => {
-                format!("{ended}, so it missed the quorum of {} in favor", token(view, "xms", quorum)?)
+                format!("{ended}, so it missed the quorum of {} in favor", mars.show_token("xms", quorum)?)
             }
             Status::Defeated => match self.circulating.filter(|_| tally.votes_for >= tally.against) {
                 Some(circulating) => format!(

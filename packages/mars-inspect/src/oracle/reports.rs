@@ -1,19 +1,14 @@
 //! The feeders' reports behind a price, and why some are ignored, which the contract does not say.
 
 use cosmwasm_std::Decimal;
-use mars_client::chain::Chain;
-use mars_client::network::names::ORACLE;
+use mars_client::{Error, Mars};
 use mars_format::figures::{count, grouped, span};
 use mars_format::percent::Percent;
 use mars_format::refusal::refusal_text;
-use mars_types::oracle::{
-    FeedEntry, FeederRules, FeedsResponse, MAX_ASSETS, QueryMsg, Source, SourcesResponse,
-};
+use mars_types::oracle::{FeedEntry, FeederRules, FeedsResponse, MAX_ASSETS, Source, SourcesResponse};
 use mars_types::{Asset, AssetUnchecked, Price, Refusal, RefusalCode};
 
 use super::pools::why_unusable;
-use crate::query::ask;
-use crate::{InspectError, NetworkView};
 
 /// The reports for an asset, with the rules that apply to them.
 pub struct Reports {
@@ -31,9 +26,9 @@ pub enum Ignored {
     OutOfBand(Percent),
 }
 
-pub async fn sources(view: &NetworkView, chain: &Chain) -> Result<SourcesResponse, InspectError> {
+pub async fn sources(mars: &Mars) -> Result<SourcesResponse, Error> {
     let limit = u32::try_from(MAX_ASSETS).ok();
-    ask(view, chain, ORACLE, &QueryMsg::Sources { start_after: None, limit }).await
+    mars.oracle().sources(None, limit).await
 }
 
 /// How old a price is. A fixed price is an assumption, so it has no age.
@@ -44,16 +39,12 @@ pub fn price_age(sources: &SourcesResponse, asset: &Asset, price: &Price) -> Str
     }
 }
 
-pub async fn reports(
-    view: &NetworkView,
-    chain: &Chain,
-    asset: &AssetUnchecked,
-) -> Result<Reports, InspectError> {
-    let feeds = ask(view, chain, ORACLE, &QueryMsg::Feeds { asset: asset.clone() }).await?;
-    let sources = sources(view, chain).await?.sources;
+pub async fn reports(mars: &Mars, asset: &AssetUnchecked) -> Result<Reports, Error> {
+    let feeds = mars.oracle().feeds(asset.clone()).await?;
+    let sources = sources(mars).await?.sources;
     let source = sources.iter().find(|entry| AssetUnchecked::from(entry.asset.clone()) == *asset);
     let rules = source.and_then(|entry| entry.source.feeders()).map(|(_, rules)| *rules);
-    Ok(Reports { feeds, rules, now: view.now().await? })
+    Ok(Reports { feeds, rules, now: mars.now().await? })
 }
 
 impl Reports {
@@ -103,18 +94,18 @@ impl Reports {
 }
 
 /// Explains why an asset has no price, with details from its reports or pools.
-pub async fn why_no_price(view: &NetworkView, chain: &Chain, asset: &Asset, refusal: &Refusal) -> String {
-    let text = view.with_symbols(&refusal_text(refusal));
+pub async fn why_no_price(mars: &Mars, asset: &Asset, refusal: &Refusal) -> String {
+    let text = mars.with_symbols(&refusal_text(refusal));
     match refusal.code {
         RefusalCode::NoPrice => {
             // Only assets with feeders have reports.
-            let found = reports(view, chain, &asset.clone().into()).await.ok();
+            let found = reports(mars, &asset.clone().into()).await.ok();
             found
                 .and_then(|reports| reports.out_of_band())
                 .map_or(text.clone(), |why| format!("{text}: {why}"))
         }
         RefusalCode::PoolShallow | RefusalCode::PoolYoung => {
-            match why_unusable(view, chain, asset).await.ok().flatten() {
+            match why_unusable(mars, asset).await.ok().flatten() {
                 Some(why) => why,
                 None if refusal.code == RefusalCode::PoolShallow => {
                     format!("{text}; only the quote side counts, and at most its 30-minute average")

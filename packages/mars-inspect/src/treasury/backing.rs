@@ -1,7 +1,7 @@
 //! Formats the value of the treasury's assets, some of which may lack a price.
 
 use cosmwasm_std::Uint128;
-use mars_client::contracts::value::{Holding, Reserves};
+use mars_client::protocol::value::{Holding, Reserves};
 use mars_format::figures::{percent, usd};
 
 pub fn coverage(backing: &Reserves) -> String {

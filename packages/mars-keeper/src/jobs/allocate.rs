@@ -1,31 +1,28 @@
 use cosmwasm_std::Uint128;
 use mars_client::Result;
-use mars_types::oracle::{PriceResponse, QueryMsg as OracleQuery};
 use mars_types::treasury::{
-    AllocateReceipt, AssetsResponse, ExecuteMsg, MAX_KEEPER_REWARD, Position, PositionKind,
-    PositionsResponse, QueryMsg, SLICE_BPS, SolvencyResponse,
+    AllocateReceipt, ExecuteMsg, MAX_KEEPER_REWARD, Position, PositionKind, SLICE_BPS,
 };
 use mars_types::{Asset, Epoch};
 
-use super::{Call, View};
+use crate::tick::{Call, Tick};
 
 const BPS: u128 = 10_000;
 /// Time until the call expires, seconds.
 const DEADLINE: u64 = 60;
 
 /// Adds the rest of this epoch's slice to a pool. Only the first call of an epoch is rewarded, so there is only one.
-pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let solvency: SolvencyResponse = view.ask("treasury", &QueryMsg::Solvency {}).await?;
-    let assets: AssetsResponse = view.ask("treasury", &QueryMsg::Assets {}).await?;
-    let positions: PositionsResponse = view.ask("treasury", &QueryMsg::Positions {}).await?;
+pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
+    let solvency = tick.treasury().solvency().await?;
+    let assets = tick.treasury().assets().await?;
+    let positions = tick.treasury().positions().await?;
     let slice = mars_math::mul_div_floor(solvency.user_owned.u128(), SLICE_BPS, BPS).unwrap_or(0);
     for position in positions.positions.iter().map(|entry| &entry.position) {
         let placed = matches!(position.kind, PositionKind::Usdm | PositionKind::Xms) && !position.exit_only;
-        let Some((asset, decimals)) = beside(view, position)?.filter(|_| placed) else { continue };
-        let price: PriceResponse =
-            view.ask("oracle", &OracleQuery::Price { asset: asset.clone().into() }).await?;
+        let Some((asset, decimals)) = beside(tick, position)?.filter(|_| placed) else { continue };
+        let price = tick.oracle().price(asset.clone().into()).await?;
         let Some(price) = price.price else { continue };
-        let used = position.sliced.filter(|(epoch, _)| *epoch == Epoch::at(view.now));
+        let used = position.sliced.filter(|(epoch, _)| *epoch == Epoch::at(tick.now));
         let mut left = slice.saturating_sub(used.map_or(0, |(_, value)| value.u128()));
         if position.kind == PositionKind::Xms {
             // Only surplus can be paired with XMS, and the reward comes out of it too.
@@ -39,11 +36,11 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
             continue;
         }
         let (pool, amount, deadline) =
-            (position.pool, Uint128::new(amount), view.now.saturating_add(DEADLINE));
-        let query = QueryMsg::SimulateAllocate { pool, amount, deadline: Some(deadline) };
-        let receipt: Option<AllocateReceipt> = view.simulate("treasury", &query).await?;
+            (position.pool, Uint128::new(amount), tick.now.saturating_add(DEADLINE));
+        let receipt: Option<AllocateReceipt> =
+            tick.treasury().simulate_allocate(pool, amount, Some(deadline)).await?.receipt;
         if let Some(receipt) = receipt.filter(|receipt| !receipt.reward.is_zero()) {
-            let call = Call::new(
+            let call = tick.call(
                 "treasury",
                 &ExecuteMsg::Allocate { pool, amount, deadline },
                 format!("pool {pool} can receive treasury liquidity"),
@@ -55,8 +52,8 @@ pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
 }
 
 /// The asset that is added together with USDM or XMS, with its decimals.
-fn beside(view: View<'_>, position: &Position) -> Result<Option<(Asset, u8)>> {
-    let own = [view.address("usdm")?, view.address("xms")?];
+fn beside(tick: Tick<'_>, position: &Position) -> Result<Option<(Asset, u8)>> {
+    let own = [tick.contract("usdm")?, tick.contract("xms")?];
     let is_own = |asset: &Asset| matches!(asset, Asset::Cw20(token) if own.contains(&token.as_str()));
     let mut held = position.assets.iter().zip(&position.decimals);
     Ok(held.find(|(asset, _)| !is_own(asset)).map(|(asset, decimals)| (asset.clone(), *decimals)))

@@ -1,12 +1,13 @@
 use cosmwasm_std::Uint128;
 use mars_client::Result;
-use mars_client::contracts::{list, pools};
-use mars_types::collector::{self, ConfigResponse, ConvertReceipt, DistributeReceipt, RoutesResponse};
-use mars_types::oracle::{PricesResponse, QueryMsg as OracleQuery};
+use mars_client::protocol::pools;
+use mars_types::collector::{self, ConvertReceipt, DistributeReceipt};
+use mars_types::oracle::PricesResponse;
 use mars_types::swap::{self, MAX_POOLS_PER_CALL, PoolResponse};
 use mars_types::{AssetUnchecked, fixed_income, membership};
 
-use super::{Call, View, combine};
+use super::combine;
+use crate::tick::{Call, Tick};
 
 /// Minimum value of the fees to collect from a pool, µUSD.
 const MIN_OWED: u128 = 50_000_000;
@@ -15,86 +16,83 @@ const TURN: u64 = 600;
 
 /// Collects fees from the pools and from loans, and rewards that members did not claim. Converts them to XMS, and
 /// distributes it to stakers.
-pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
+pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
     combine([
-        of_pools(view).await,
-        of_loans(view).await,
-        of_drops(view).await,
-        conversions(view).await,
-        distribution(view).await,
+        of_pools(tick).await,
+        of_loans(tick).await,
+        of_drops(tick).await,
+        conversions(tick).await,
+        distribution(tick).await,
     ])
 }
 
-async fn of_pools(view: View<'_>) -> Result<Vec<Call>> {
-    collections(&owing(view).await?)
+async fn of_pools(tick: Tick<'_>) -> Result<Vec<Call>> {
+    collections(tick, &owing(tick).await?)
 }
 
-fn collections(pools: &[u32]) -> Result<Vec<Call>> {
+fn collections(tick: Tick<'_>, pools: &[u32]) -> Result<Vec<Call>> {
     let collect = |pools: &[u32]| {
         let why = match pools {
             [pool] => format!("fees of pool {pool} can be collected"),
             _ => format!("fees of {} pools can be collected", pools.len()),
         };
-        Call::new("swap", &swap::ExecuteMsg::CollectFees { pools: pools.to_vec() }, why)
+        tick.call("swap", &swap::ExecuteMsg::CollectFees { pools: pools.to_vec() }, why)
     };
     pools.chunks(MAX_POOLS_PER_CALL).map(collect).collect()
 }
 
-async fn of_loans(view: View<'_>) -> Result<Vec<Call>> {
-    if !view.has("fixed-income") {
+async fn of_loans(tick: Tick<'_>) -> Result<Vec<Call>> {
+    if !tick.has("fixed-income") {
         return Ok(vec![]);
     }
-    let fixed_income::ReserveResponse { surplus, .. } =
-        view.ask("fixed-income", &fixed_income::QueryMsg::Reserve {}).await?;
+    let fixed_income::ReserveResponse { surplus, .. } = tick.loans().reserve().await?;
     if surplus.u128() < MIN_OWED {
         return Ok(vec![]);
     }
     let collect = fixed_income::ExecuteMsg::Collect {};
-    Ok(vec![Call::new("fixed-income", &collect, "the fixed-income reserve has a surplus")?])
+    Ok(vec![tick.call("fixed-income", &collect, "the fixed-income reserve has a surplus")?])
 }
 
-async fn of_drops(view: View<'_>) -> Result<Vec<Call>> {
-    if !view.has("membership") {
+async fn of_drops(tick: Tick<'_>) -> Result<Vec<Call>> {
+    if !tick.has("membership") {
         return Ok(vec![]);
     }
-    let drops = list::drops(view.chain, view.address("membership")?).await?;
+    let drops = tick.membership().all_drops().await?;
     let ended = drops.into_iter().filter(|drop| {
-        drop.reward.as_ref().is_some_and(|reward| reward.until < view.now && !reward.left.is_zero())
+        drop.reward.as_ref().is_some_and(|reward| reward.until < tick.now && !reward.left.is_zero())
     });
     ended
         .map(|membership::DropResponse { drop, .. }| {
             let why = format!("the unclaimed rewards of drop {drop} can be collected");
-            Call::new("membership", &membership::ExecuteMsg::EndReward { drop }, why)
+            tick.call("membership", &membership::ExecuteMsg::EndReward { drop }, why)
         })
         .collect()
 }
 
-async fn conversions(view: View<'_>) -> Result<Vec<Call>> {
-    let routes: RoutesResponse = view.ask("collector", &collector::QueryMsg::Routes {}).await?;
+async fn conversions(tick: Tick<'_>) -> Result<Vec<Call>> {
+    let routes = tick.collector().routes().await?;
     let mut calls = vec![];
-    for entry in routes.routes.into_iter().filter(|entry| entry.next_run <= view.now) {
+    for entry in routes.routes.into_iter().filter(|entry| entry.next_run <= tick.now) {
         let asset: AssetUnchecked = entry.asset.into();
-        let query = collector::QueryMsg::SimulateConvert { asset: asset.clone() };
-        let receipt: Option<ConvertReceipt> = view.simulate("collector", &query).await?;
+        let receipt: Option<ConvertReceipt> = tick.collector().simulate_convert(asset.clone()).await?.receipt;
         if receipt.is_some_and(|receipt| !receipt.xms.is_zero()) {
             let why = format!("{asset} can be converted to XMS");
-            calls.push(Call::new("collector", &collector::ExecuteMsg::Convert { asset }, why)?);
+            calls.push(tick.call("collector", &collector::ExecuteMsg::Convert { asset }, why)?);
         }
     }
     Ok(calls)
 }
 
-async fn distribution(view: View<'_>) -> Result<Vec<Call>> {
-    let config: ConfigResponse = view.ask("collector", &collector::QueryMsg::Config {}).await?;
-    if config.next_distribution > view.now {
+async fn distribution(tick: Tick<'_>) -> Result<Vec<Call>> {
+    let config = tick.collector().config().await?;
+    if config.next_distribution > tick.now {
         return Ok(vec![]);
     }
-    let query = collector::QueryMsg::SimulateDistribute {};
-    let receipt: Option<DistributeReceipt> = view.simulate("collector", &query).await?;
+    let receipt: Option<DistributeReceipt> = tick.collector().simulate_distribute().await?.receipt;
     if receipt.is_none_or(|receipt| receipt.to_stakers.is_zero()) {
         return Ok(vec![]);
     }
-    Ok(vec![Call::new(
+    Ok(vec![tick.call(
         "collector",
         &collector::ExecuteMsg::Distribute {},
         "XMS can be distributed to stakers",
@@ -102,20 +100,20 @@ async fn distribution(view: View<'_>) -> Result<Vec<Call>> {
 }
 
 /// Pools whose fees are worth collecting, among the known ones and the page whose turn it is.
-async fn owing(view: View<'_>) -> Result<Vec<u32>> {
-    let swap = view.address("swap")?;
-    let pages = pools::count(view.chain, swap).await?.div_ceil(pools::MAX_PAGE);
-    let turn = u32::try_from(view.now / TURN).ok().and_then(|turn| turn.checked_rem(pages)).unwrap_or(0);
-    let mut pools = pools::page(view.chain, swap, turn * pools::MAX_PAGE, pools::MAX_PAGE).await?;
+async fn owing(tick: Tick<'_>) -> Result<Vec<u32>> {
+    let swap = tick.contract("swap")?;
+    let pages = pools::count(tick.chain(), swap).await?.div_ceil(pools::MAX_PAGE);
+    let turn = u32::try_from(tick.now / TURN).ok().and_then(|turn| turn.checked_rem(pages)).unwrap_or(0);
+    let mut pools = pools::page(tick.chain(), swap, turn * pools::MAX_PAGE, pools::MAX_PAGE).await?;
     if pages > 1 {
-        pools.extend(pools::known(view.chain, view.network, &[]).await?);
+        pools.extend(pools::known(tick.mars, &[]).await?);
         pools.sort_by_key(|pool| pool.pool);
         pools.dedup_by_key(|pool| pool.pool);
     }
     let mut found = vec![];
     for pool in pools.iter().filter(|pool| pool.fees_owed.iter().any(|fee| !fee.is_zero())) {
         let assets = pool.assets.iter().map(|held| held.asset.clone().into()).collect();
-        let prices = view.ask("oracle", &OracleQuery::Prices { assets, market: None }).await?;
+        let prices = tick.oracle().prices(assets, None).await?;
         if value(pool, &prices) >= MIN_OWED {
             found.push(pool.pool);
         }
@@ -139,7 +137,15 @@ mod tests {
 
     #[test]
     fn fees_of_many_pools_are_collected_in_calls_that_the_contract_accepts() {
-        let calls = collections(&Vec::from_iter(1..=41)).unwrap();
+        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../mars-client/tests/stored/0.1.0/network.json");
+        let mars = mars_client::Mars::open(
+            file.into(),
+            mars_client::network::Network::load(file.as_ref()).ok(),
+            None,
+            None,
+        )
+        .unwrap();
+        let calls = collections(Tick::new(&mars, 0), &Vec::from_iter(1..=41)).unwrap();
         let reasons: Vec<&str> = calls.iter().map(|call| call.why.as_str()).collect();
         let twenty = "fees of 20 pools can be collected";
         assert_eq!(reasons, [twenty, twenty, "fees of pool 41 can be collected"]);

@@ -13,34 +13,35 @@ use cosmwasm_std::{Addr, Decimal};
 use mars_client::{Error, Result};
 use mars_types::Asset;
 use mars_types::pause::PausesResponse;
-use mars_types::treasury::{QueryMsg, Switch};
+use mars_types::treasury::Switch;
 use serde_json::json;
 
 use self::assets::Guarded;
-use super::{Call, View, combine};
+use super::combine;
 use crate::alerts::Alert;
 use crate::guard::{self, CONFIRMATION, Danger};
 use crate::markets::OwnPrice;
 use crate::pool;
 use crate::shared::Shared;
+use crate::tick::{Call, Tick};
 
 /// The treasury's pauses come first, each in its own transaction, so that they never depend on the others.
-pub async fn due(shared: &Shared, view: View<'_>) -> Result<Vec<Call>> {
-    let (treasury, pools) = match treasury(shared, view).await {
-        Ok((calls, confirmed)) => (calls, pools::due(view, &confirmed).await),
+pub async fn due(shared: &Shared, tick: Tick<'_>) -> Result<Vec<Call>> {
+    let (treasury, pools) = match treasury(shared, tick).await {
+        Ok((calls, confirmed)) => (calls, pools::due(tick, &confirmed).await),
         Err(error) => (Err(error), Ok(vec![])),
     };
-    combine([treasury, pools, routes::due(&shared.routes, view).await])
+    combine([treasury, pools, routes::due(&shared.routes, tick).await])
 }
 
 /// The treasury's pauses, and all confirmed dangers. An asset that cannot be checked fails only the pauses, and only
 /// if there are none.
-async fn treasury(shared: &Shared, view: View<'_>) -> Result<(Result<Vec<Call>>, Vec<Danger>)> {
-    let (mut dangers, errors) = find(shared, view).await?;
-    let PausesResponse::<Switch> { pauses } = view.ask("treasury", &QueryMsg::Pauses {}).await?;
+async fn treasury(shared: &Shared, tick: Tick<'_>) -> Result<(Result<Vec<Call>>, Vec<Danger>)> {
+    let (mut dangers, errors) = find(shared, tick).await?;
+    let PausesResponse::<Switch> { pauses } = tick.treasury().pauses().await?;
     let paused: Vec<Switch> = pauses
         .into_iter()
-        .filter(|entry| !guard::needs_pause(entry, view.now))
+        .filter(|entry| !guard::needs_pause(entry, tick.now))
         .map(|entry| entry.switch)
         .collect();
     if dangers.iter().any(|danger| !paused.contains(&danger.switch)) {
@@ -48,65 +49,66 @@ async fn treasury(shared: &Shared, view: View<'_>) -> Result<(Result<Vec<Call>>,
         shared.markets.expire(Duration::from_secs(CONFIRMATION / 2)).await;
     }
     if let Some(guard) = shared.guard.borrow_mut().as_mut() {
-        dangers = guard.confirmed(dangers, view.now);
+        dangers = guard.confirmed(dangers, tick.now);
     }
     let alert = |Danger { switch, why, .. }: &Danger| match switch {
-        Switch::Asset(asset) => Alert::new("guard", view.symbol(asset), why),
+        Switch::Asset(asset) => Alert::new("guard", tick.symbol(asset), why),
         _ => Alert::new("guard", switch.to_string(), why),
     };
     shared.health.dangers.replace(dangers.iter().map(alert).collect());
-    let calls = guard::unpaused(dangers.clone(), &paused).into_iter().map(pause).collect();
+    let calls =
+        guard::unpaused(dangers.clone(), &paused).into_iter().map(|danger| pause(tick, danger)).collect();
     Ok((combine(errors.into_iter().map(Err).chain([calls])), dangers))
 }
 
 /// The current dangers, and why some assets could not be checked.
-async fn find(shared: &Shared, view: View<'_>) -> Result<(Vec<Danger>, Vec<Error>)> {
+async fn find(shared: &Shared, tick: Tick<'_>) -> Result<(Vec<Danger>, Vec<Error>)> {
     let own = shared.markets.prices(&shared.watcher, &shared.health).await?;
-    let assets = assets::query(view).await?;
-    let (observed, mut errors) = prices::observe(view, &assets, &own).await?;
-    shared.health.unguarded.replace(unguarded(view, &assets, &own));
+    let assets = assets::query(tick).await?;
+    let (observed, mut errors) = prices::observe(tick, &assets, &own).await?;
+    shared.health.unguarded.replace(unguarded(tick, &assets, &own));
     let mut dangers = vec![];
     for asset in &assets {
-        match clients::dangers(view, asset).await {
+        match clients::dangers(tick, asset).await {
             Ok(found) => dangers.extend(found),
             Err(error) => errors.push(error),
         }
         if let Some((fixed, own)) =
             asset.fixed_price().zip(asset.price_among(&own).and_then(|own| own.ceiling))
         {
-            let name = view.symbol(&asset.entry.asset);
+            let name = tick.symbol(&asset.entry.asset);
             dangers.extend(guard::depegged(&name, &asset.entry, fixed, Decimal::raw(own)));
         }
     }
     dangers.extend(guard::dangers(&observed));
-    let xms = Asset::Cw20(Addr::unchecked(view.address("xms")?));
-    match pool::averages(view.chain, view.network, &xms).await {
+    let xms = Asset::Cw20(Addr::unchecked(tick.contract("xms")?));
+    match pool::averages(tick.mars, &xms).await {
         Ok(averages) => {
             dangers.extend(averages.into_iter().flat_map(|it| guard::xms_fall(it.half_hour, it.day)))
         }
         Err(error) => errors.push(error),
     }
     errors.extend(own.iter().filter(|own| own.agreed.is_none()).map(|OwnPrice { asset, .. }| {
-        Error::NotFound(format!("{} was not checked: its sources give no price", view.symbol(asset)))
+        Error::NotFound(format!("{} was not checked: its sources give no price", tick.symbol(asset)))
     }));
     Ok((dangers, errors))
 }
 
 /// An alert for each asset that the keeper file omits, such as one that the DAO has just listed.
-fn unguarded(view: View<'_>, assets: &[Guarded], own: &[OwnPrice]) -> Vec<Alert> {
+fn unguarded(tick: Tick<'_>, assets: &[Guarded], own: &[OwnPrice]) -> Vec<Alert> {
     let needed = assets.iter().filter(|asset| asset.needs_own_price()).map(|asset| &asset.entry.asset);
     needed
         .filter(|asset| own.iter().all(|own| own.asset != **asset))
         .map(|asset| {
             Alert::new(
                 "price",
-                view.symbol(asset),
+                tick.symbol(asset),
                 "the guard cannot check it: the file has no such [[asset]]",
             )
         })
         .collect()
 }
 
-fn pause(Danger { switch, why, .. }: Danger) -> Result<Call> {
-    Call::new("treasury", &json!({"pause": {"switch": switch}}), why)
+fn pause(tick: Tick<'_>, Danger { switch, why, .. }: Danger) -> Result<Call> {
+    tick.call("treasury", &json!({"pause": {"switch": switch}}), why)
 }

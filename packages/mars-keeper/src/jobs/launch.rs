@@ -1,78 +1,69 @@
 use cosmwasm_std::Uint128;
 use mars_client::Result;
-use mars_client::contracts::{list, older, pauses};
+use mars_client::protocol::sale::Payouts;
+use mars_client::protocol::{older, pauses};
 use mars_types::circulating::{NonCirculatingResponse, QueryMsg as CirculatingQuery};
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::Status;
-use mars_types::{Refusal, RefusalCode, Simulation, airdrop, genesis, sale, staking};
-use serde::Deserialize;
+use mars_types::{Refusal, RefusalCode, Simulation, airdrop, genesis, sale};
 
-use super::{Call, View, combine};
+use super::combine;
 use crate::guard::LAST_HOUR;
-
-/// Where the sale stores its [`Payouts`].
-const PAYOUTS_KEY: &str = "payouts";
-
-/// A finished sale's pending payouts, read from storage because no query returns them.
-#[derive(Deserialize)]
-struct Payouts {
-    proceeds: Uint128,
-    stakers: Uint128,
-}
+use crate::tick::{Call, Tick};
 
 /// Launches genesis and finishes the sale, and then sends the owner and the stakers what is due to them.
-pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    combine([of_genesis(view).await, of_sale(view).await, of_airdrops(view).await])
+pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
+    combine([of_genesis(tick).await, of_sale(tick).await, of_airdrops(tick).await])
 }
 
 /// The launch must happen within its window after the end. Without one the bonus stays where it is, because the
 /// owner may still reschedule the event.
-async fn of_genesis(view: View<'_>) -> Result<Vec<Call>> {
-    if !view.has("genesis") {
+async fn of_genesis(tick: Tick<'_>) -> Result<Vec<Call>> {
+    if !tick.has("genesis") {
         return Ok(vec![]);
     }
-    let event: genesis::EventResponse = view.ask("genesis", &genesis::QueryMsg::Event {}).await?;
+    let event = tick.genesis().event().await?;
     let query = genesis::QueryMsg::SimulateLaunch {};
     let (msg, why) = match event.status {
-        Status::Open if view.simulate::<LaunchReceipt>("genesis", &query).await?.is_some() => {
+        Status::Open if tick.ask::<Simulation<LaunchReceipt>>("genesis", &query).await?.receipt.is_some() => {
             (genesis::ExecuteMsg::Launch {}, "genesis can launch")
         }
-        Status::Closed if !unassigned(view, "genesis").await?.is_zero() => {
+        Status::Closed if !unassigned(tick, "genesis").await?.is_zero() => {
             (genesis::ExecuteMsg::Recover {}, "the unallocated bonus can be returned to the owner")
         }
         _ => return Ok(vec![]),
     };
-    Ok(vec![Call::new("genesis", &msg, why)?])
+    Ok(vec![tick.call("genesis", &msg, why)?])
 }
 
-async fn of_sale(view: View<'_>) -> Result<Vec<Call>> {
-    if !view.has("sale") {
+async fn of_sale(tick: Tick<'_>) -> Result<Vec<Call>> {
+    if !tick.has("sale") {
         return Ok(vec![]);
     }
-    let event: sale::EventResponse = view.ask("sale", &sale::QueryMsg::Event {}).await?;
+    let event = tick.sale().event().await?;
     match event.status {
-        Status::Open => end_sale(view).await,
-        Status::Closed => payouts(view).await,
+        Status::Open => end_sale(tick).await,
+        Status::Closed => payouts(tick).await,
         _ => Ok(vec![]),
     }
 }
 
 /// Finishes a sale that is over, unless its coin is paused. Cancels it once anyone may, which frees the buyers' coins.
-async fn end_sale(view: View<'_>) -> Result<Vec<Call>> {
-    let config: sale::ConfigResponse = view.ask("sale", &sale::QueryMsg::Config {}).await?;
+async fn end_sale(tick: Tick<'_>) -> Result<Vec<Call>> {
+    let config = tick.sale().config().await?;
     let sale::Terms { asset, start, duration, .. } = &config.terms;
-    let is_overdue = view.now >= start.saturating_add(*duration).saturating_add(sale::CANCEL_AFTER);
-    let finish: Simulation<sale::Outcome> = view.ask("sale", &sale::QueryMsg::SimulateFinish {}).await?;
+    let is_overdue = tick.now >= start.saturating_add(*duration).saturating_add(sale::CANCEL_AFTER);
+    let finish = tick.sale().simulate_finish().await?;
     let (msg, why) = match finish.result() {
         Ok(_)
             if older::sale_ignores_pauses(&config)
-                && pauses::is_asset_paused(view.chain, view.network, asset.clone().into()).await? =>
+                && pauses::is_asset_paused(tick.mars, asset.clone().into()).await? =>
         {
             return Ok(vec![]);
         }
         Ok(_) => (sale::ExecuteMsg::Finish {}, "the sale is over"),
         Err(refusal)
-            if refusal.code == RefusalCode::Paused && is_overdue && !is_ending(&refusal, view.now) =>
+            if refusal.code == RefusalCode::Paused && is_overdue && !is_ending(&refusal, tick.now) =>
         {
             (
                 sale::ExecuteMsg::Cancel {},
@@ -81,7 +72,7 @@ async fn end_sale(view: View<'_>) -> Result<Vec<Call>> {
         }
         Err(_) => return Ok(vec![]),
     };
-    Ok(vec![Call::new("sale", &msg, why)?])
+    Ok(vec![tick.call("sale", &msg, why)?])
 }
 
 /// Whether the guardian may have lifted this pause, which takes an hour. The refusal's limit is its end.
@@ -89,34 +80,34 @@ fn is_ending(pause: &Refusal, now: u64) -> bool {
     pause.limit.parse::<u64>().is_ok_and(|end| end.saturating_sub(now) < LAST_HOUR)
 }
 
-async fn payouts(view: View<'_>) -> Result<Vec<Call>> {
-    let Payouts { proceeds, stakers } = view.stored("sale", PAYOUTS_KEY).await?;
-    let config: staking::ConfigResponse = view.ask("staking", &staking::QueryMsg::Config {}).await?;
+async fn payouts(tick: Tick<'_>) -> Result<Vec<Call>> {
+    let Payouts { proceeds, stakers } = tick.sale().payouts().await?;
+    let config = tick.staking().config().await?;
     let is_planned = config.planned.is_some_and(|planned| planned.total == stakers);
-    let has_unsold = unassigned(view, "sale").await? > stakers;
+    let has_unsold = unassigned(tick, "sale").await? > stakers;
     let all = [
         (!proceeds.is_zero(), sale::ExecuteMsg::Collect {}, "the sale proceeds can be sent to the owner"),
         (has_unsold, sale::ExecuteMsg::Recover {}, "the unsold XMS can be returned to the owner"),
         (is_planned, sale::ExecuteMsg::FundStakers {}, "the stakers' share of the sale can be paid"),
     ];
-    all.into_iter().filter(|(is_due, ..)| *is_due).map(|(_, msg, why)| Call::new("sale", &msg, why)).collect()
+    all.into_iter().filter(|(is_due, ..)| *is_due).map(|(_, msg, why)| tick.call("sale", &msg, why)).collect()
 }
 
 /// The XMS of a contract that belongs to no depositor.
-async fn unassigned(view: View<'_>, contract: &str) -> Result<Uint128> {
-    Ok(view.ask::<NonCirculatingResponse>(contract, &CirculatingQuery::NonCirculating {}).await?.amount)
+async fn unassigned(tick: Tick<'_>, contract: &str) -> Result<Uint128> {
+    Ok(tick.ask::<NonCirculatingResponse>(contract, &CirculatingQuery::NonCirculating {}).await?.amount)
 }
 
-async fn of_airdrops(view: View<'_>) -> Result<Vec<Call>> {
-    if !view.has("airdrop") {
+async fn of_airdrops(tick: Tick<'_>) -> Result<Vec<Call>> {
+    if !tick.has("airdrop") {
         return Ok(vec![]);
     }
-    let campaigns = list::campaigns(view.chain, view.address("airdrop")?).await?;
-    let ended = campaigns.into_iter().filter(|campaign| campaign.end <= view.now && !campaign.left.is_zero());
+    let campaigns = tick.airdrop().all_campaigns().await?;
+    let ended = campaigns.into_iter().filter(|campaign| campaign.end <= tick.now && !campaign.left.is_zero());
     ended
         .map(|airdrop::CampaignResponse { label, .. }| {
             let why = format!("the unclaimed XMS of airdrop {label} can be returned to the owner");
-            Call::new("airdrop", &airdrop::ExecuteMsg::Sweep { label }, why)
+            tick.call("airdrop", &airdrop::ExecuteMsg::Sweep { label }, why)
         })
         .collect()
 }

@@ -12,7 +12,6 @@ mod tests;
 
 use cosmwasm_std::{Addr, Uint128};
 use futures_util::{StreamExt, stream};
-use mars_client::coins::Coins;
 use mars_client::{Error, Kind, Result};
 use mars_types::{Asset, RefusalCode};
 use sha2::{Digest, Sha256};
@@ -21,8 +20,8 @@ use self::market::{Market, Sale};
 use self::pace::MAX_BATCH;
 pub use self::pace::Pace;
 use self::payment::{Payment, Quote};
-use super::{Call, View};
 use crate::loans::{self, Debt, Priced, Troubled};
+use crate::tick::{Call, Tick};
 
 /// Queries that wait for the node at the same time.
 const PARALLEL_QUERIES: usize = 8;
@@ -108,19 +107,19 @@ pub enum Step {
 impl Series {
     /// Reads the loans. None if there are none.
     pub async fn read(
-        view: View<'_>,
+        tick: Tick<'_>,
         account: &str,
         max_usdm: Uint128,
         fee_denom: &str,
         pace: Pace,
     ) -> Result<Option<Self>> {
-        if loans::securing_debt(view).await?.is_empty() {
+        if loans::securing_debt(tick).await?.is_empty() {
             return Ok(None);
         }
-        let usdm = Asset::Cw20(Addr::unchecked(view.address("usdm")?));
-        let pays_fees = Coins::of(view.network).denom(&usdm.clone().into()).as_deref() == Some(fee_denom);
+        let usdm = Asset::Cw20(Addr::unchecked(tick.contract("usdm")?));
+        let pays_fees = tick.coins().denom(&usdm.clone().into()).as_deref() == Some(fee_denom);
         let reserved = if pays_fees { FEE_RESERVE } else { Uint128::zero() };
-        let entries = loans::debts(view).await?.into_iter().map(Entry::new).collect();
+        let entries = loans::debts(tick).await?.into_iter().map(Entry::new).collect();
         Ok(Some(Self { entries, ..Self::new(account, usdm, max_usdm, reserved, pace) }))
     }
 
@@ -143,15 +142,15 @@ impl Series {
 
     /// Plans a batch of at most `max_loans` for the loan on which lenders could lose most, and the next ones with the
     /// same collateral.
-    pub async fn next(&mut self, view: View<'_>, max_loans: usize) -> Result<Step> {
-        let troubled = self.queue(&loans::prices(view).await?, view.now);
+    pub async fn next(&mut self, tick: Tick<'_>, max_loans: usize) -> Result<Step> {
+        let troubled = self.queue(&loans::prices(tick).await?, tick.now);
         let total = troubled.iter().fold(Uint128::zero(), |sum, (_, it)| sum.saturating_add(it.loan.due));
         let min = troubled.iter().map(|(_, it)| it.min_part.min(it.loan.due)).min().unwrap_or_default();
         let mut open = troubled.iter().filter(|(id, _)| self.is(*id, State::Open)).peekable();
         let Some(asset) = open.peek().map(|(_, it)| it.loan.asset.clone()) else { return Ok(Step::End) };
         let next = open.filter(|(_, it)| it.loan.asset == asset).take(self.window).cloned().collect();
 
-        let left = Uint128::new(view.balance(&self.account, &self.usdm).await?).saturating_sub(self.reserved);
+        let left = Uint128::new(tick.balance(&self.account, &self.usdm).await?).saturating_sub(self.reserved);
         if left < min {
             return Err(Error::Config(format!(
                 "{} has {left} uusdm to liquidate with, and needs at least {min}",
@@ -161,8 +160,8 @@ impl Series {
         let funds =
             Funds { left, max: left.min(self.max_usdm), total, loans: self.pace.size().min(max_loans) };
         (self.window, self.last_max) = (MAX_BATCH, funds.max);
-        let payments = self.quote(view, next, funds.max).await?;
-        match self.batch(view, &asset, payments, funds).await {
+        let payments = self.quote(tick, next, funds.max).await?;
+        match self.batch(tick, &asset, payments, funds).await {
             Ok(Some(batch)) if !self.retry_before(&batch, &troubled) => Ok(Step::Batch(batch)),
             Ok(_) => Ok(Step::Skip),
             Err(error) if error.kind() == Kind::Unreachable => Err(error),
@@ -179,7 +178,7 @@ impl Series {
     /// A rival who reads the mempool can fail any transaction by taking one of its loans, and so slow a crash to one loan
     /// a block. Against several transactions, it must take a loan of each, which serves the lenders just as well. Together
     /// they pay no more than one batch may.
-    pub async fn spread(&mut self, view: View<'_>, first: Batch, max_loans: usize) -> Vec<Batch> {
+    pub async fn spread(&mut self, tick: Tick<'_>, first: Batch, max_loans: usize) -> Vec<Batch> {
         let count = if self.pace.is_contested() { PARALLEL_LOANS.min(max_loans) } else { 1 };
         let (mut batches, mut total, mut step) = (vec![], Uint128::zero(), Ok(Step::Batch(first)));
         loop {
@@ -199,7 +198,7 @@ impl Series {
             if batches.len() >= count {
                 break;
             }
-            step = self.next(view, 1).await;
+            step = self.next(tick, 1).await;
         }
         let planned = self.entries.iter_mut().filter(|entry| entry.state == State::Planned);
         planned.for_each(|entry| entry.state = State::Open);
@@ -232,11 +231,11 @@ impl Series {
     /// The payments that would buy collateral for less than its value.
     async fn quote(
         &mut self,
-        view: View<'_>,
+        tick: Tick<'_>,
         loans: Vec<(usize, Troubled)>,
         max: Uint128,
     ) -> Result<Vec<Payment>> {
-        let quote = async |(id, loan)| (id, Payment::quote(view, id, loan, max).await);
+        let quote = async |(id, loan)| (id, Payment::quote(tick, id, loan, max).await);
         let quotes: Vec<_> = stream::iter(loans).map(quote).buffered(PARALLEL_QUERIES).collect().await;
         let mut payments = vec![];
         for (id, quote) in quotes {
@@ -261,7 +260,7 @@ impl Series {
     /// The collateral of a batch is either all sold or all kept, as the first of its loans requires.
     async fn batch(
         &mut self,
-        view: View<'_>,
+        tick: Tick<'_>,
         asset: &Asset,
         payments: Vec<Payment>,
         funds: Funds,
@@ -269,10 +268,10 @@ impl Series {
         if payments.is_empty() {
             return Ok(None);
         }
-        let market = Market::query(view, asset, &self.usdm, self.pace.is_contested()).await?;
+        let market = Market::query(tick, asset, &self.usdm, self.pace.is_contested()).await?;
         let affordable = funds.affordable(&payments);
         if let Some(sale) = market.sale(affordable).await? {
-            return self.cut(view, asset, affordable, payments.len(), Some(sale)).map(Some);
+            return self.cut(tick, asset, affordable, payments.len(), Some(sale)).map(Some);
         }
 
         let alone = stream::iter(payments.chunks(1)).map(|payment| market.sale(payment));
@@ -291,13 +290,13 @@ impl Series {
             }
         }
         if sells == Some(false) {
-            return self.cut(view, asset, funds.affordable(&kept), kept.len(), None).map(Some);
+            return self.cut(tick, asset, funds.affordable(&kept), kept.len(), None).map(Some);
         }
         // A smaller sale moves the price less, and may fit under a cap.
         let mut part = funds.affordable(&sold);
         while let Some(first) = part.first() {
             if let Some(sale) = market.sale(part).await? {
-                return self.cut(view, asset, part, sold.len(), Some(sale)).map(Some);
+                return self.cut(tick, asset, part, sold.len(), Some(sale)).map(Some);
             }
             if part.len() == 1 {
                 self.set(first.id, State::PassedOver);
@@ -310,7 +309,7 @@ impl Series {
     /// Makes a batch of the first of `quoted` payments. If that leaves some out, the next batch quotes fewer.
     fn cut(
         &mut self,
-        view: View<'_>,
+        tick: Tick<'_>,
         asset: &Asset,
         payments: &[Payment],
         quoted: usize,
@@ -330,13 +329,13 @@ impl Series {
             _ => format!(
                 "{} loans against {} can be liquidated for {amount} uusdm; their collateral is {then}",
                 payments.len(),
-                view.symbol(asset)
+                tick.symbol(asset)
             ),
         };
         let worth = sale.as_ref().map_or_else(|| sum(payments, |it| it.value), |sale| sale.min_out);
         let reward = worth.saturating_sub(sum(payments, |it| it.receipt.paid));
         let messages =
-            payments.iter().map(|it| it.message(view, &self.usdm)).chain(sale.map(|sale| Ok(sale.message)));
+            payments.iter().map(|it| it.message(tick, &self.usdm)).chain(sale.map(|sale| Ok(sale.message)));
         let call = Call { messages: messages.collect::<Result<_>>()?, why, reward };
         Ok(Batch { call, asset: asset.clone(), payments: payments.into(), is_sold })
     }

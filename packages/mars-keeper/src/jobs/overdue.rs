@@ -3,61 +3,54 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::Result;
-use mars_client::contracts::list;
 use mars_types::fixed_income::{
-    AUCTION_STEP, AuctionReceipt, ExecuteMsg, ForecloseReceipt, LoanResponse, QueryMsg, ReserveResponse,
-    SALE_AFTER,
+    AUCTION_STEP, AuctionReceipt, ExecuteMsg, LoanResponse, ReserveResponse, SALE_AFTER,
 };
 
-use super::{Call, View};
 use crate::loans::CONTRACT;
+use crate::tick::{Call, Tick};
 
 /// Minimum amount for a partial cover from the reserve, in uusdm.
 const MIN_COVER: Uint128 = Uint128::new(50_000_000);
 
-pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    if !view.has(CONTRACT) {
+pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
+    if !tick.has(CONTRACT) {
         return Ok(vec![]);
     }
-    let ReserveResponse { reserve, .. } = view.ask(CONTRACT, &QueryMsg::Reserve {}).await?;
-    let (contract, mut calls) = (view.address(CONTRACT)?, vec![]);
-    let dates = list::dates(view.chain, contract).await?.dates;
+    let ReserveResponse { reserve, .. } = tick.loans().reserve().await?;
+    let (contract, mut calls) = (tick.contract(CONTRACT)?, vec![]);
+    let dates = tick.loans().maturities().await?.dates;
     if let Some(short) = dates.iter().find(|date| !date.lost.is_zero())
         && reserve >= short.lost.min(MIN_COVER)
     {
         let why = format!("the reserve can cover the loss of maturity {}", short.date);
-        calls.push(Call::new(CONTRACT, &ExecuteMsg::Cover { date: short.date }, why)?);
+        calls.push(tick.call(CONTRACT, &ExecuteMsg::Cover { date: short.date }, why)?);
     }
     for date in
-        dates.iter().filter(|date| !date.debt.is_zero() && view.now >= date.date.saturating_add(SALE_AFTER))
+        dates.iter().filter(|date| !date.debt.is_zero() && tick.now >= date.date.saturating_add(SALE_AFTER))
     {
-        for loan in view.debtors.loans(view.chain, contract, date.date).await? {
-            calls.extend(end(view, date.date, &loan).await?);
+        for loan in tick.loans().with_debt(date.date).await? {
+            calls.extend(end(tick, date.date, &loan).await?);
         }
     }
     Ok(calls)
 }
 
-async fn end(view: View<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Call>> {
+async fn end(tick: Tick<'_>, date: u64, loan: &LoanResponse) -> Result<Option<Call>> {
     let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
-    let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
-    if view.simulate::<ForecloseReceipt>(CONTRACT, &query).await?.is_some() {
+    if tick.loans().simulate_foreclose(date, asset(), borrower()).await?.receipt.is_some() {
         let why =
             format!("the loan of {} is long overdue, and its collateral goes to the lenders", loan.borrower);
-        return Call::new(
-            CONTRACT,
-            &ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() },
-            why,
-        )
-        .map(Some);
+        return tick
+            .call(CONTRACT, &ExecuteMsg::Foreclose { date, asset: asset(), borrower: borrower() }, why)
+            .map(Some);
     }
-    let query = QueryMsg::SimulateAuction { date, asset: asset(), borrower: borrower() };
-    let auction = view.simulate::<AuctionReceipt>(CONTRACT, &query).await?;
-    if !auction.is_some_and(|auction| needs_a_call(&auction, view.now)) {
+    let auction = tick.loans().simulate_auction(date, asset(), borrower()).await?.receipt;
+    if !auction.is_some_and(|auction| needs_a_call(&auction, tick.now)) {
         return Ok(None);
     }
     let why = format!("the loan of {} is overdue, and its collateral has no price", loan.borrower);
-    Call::new(CONTRACT, &ExecuteMsg::Auction { date, asset: asset(), borrower: borrower() }, why).map(Some)
+    tick.call(CONTRACT, &ExecuteMsg::Auction { date, asset: asset(), borrower: borrower() }, why).map(Some)
 }
 
 /// Calls early enough to keep the auction clock running.

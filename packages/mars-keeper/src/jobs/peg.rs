@@ -10,22 +10,21 @@ mod trade;
 use cosmwasm_std::Uint128;
 use mars_client::Result;
 use mars_math::PRICE_ONE;
-use mars_types::oracle::{PriceResponse, QueryMsg as OracleQuery};
-use mars_types::swap::{self, Hop, PoolResponse, SwapReceipt};
+use mars_types::swap::{self, Hop, SwapReceipt};
 use mars_types::treasury::{self, AssetFloor, BasketReceipt, BasketTerms, MintRequirement};
-use mars_types::{Asset, AssetAmount, PriceBand};
+use mars_types::{Asset, AssetAmount, PriceBand, Simulation};
 
 pub use self::limits::Limits;
 use self::limits::Token;
 use self::trade::{Exit, Holding, Mint, Trade};
-use super::{Call, Message, View};
+use crate::tick::{Call, Tick};
 
 /// Time until a trade expires, seconds.
 const DEADLINE: u64 = 60;
 
 /// The best trade that `account` can make now, if there is one.
-pub async fn due(view: View<'_>, account: &str, limits: &Limits) -> Result<Vec<Call>> {
-    let market = Market::query(view, account, limits).await?;
+pub async fn due(tick: Tick<'_>, account: &str, limits: &Limits) -> Result<Vec<Call>> {
+    let market = Market::query(tick, account, limits).await?;
     if let Some(exit) = trade::best(limits, async |usdm| market.exit(usdm).await).await? {
         return Ok(vec![market.buy_and_exit(&exit)?]);
     }
@@ -34,13 +33,13 @@ pub async fn due(view: View<'_>, account: &str, limits: &Limits) -> Result<Vec<C
 }
 
 /// The stable pool of USDM and the keeper's stablecoin.
-pub async fn pool(view: View<'_>, limits: &Limits) -> Result<u32> {
+pub async fn pool(tick: Tick<'_>, limits: &Limits) -> Result<u32> {
     let assets = vec![limits.usdm.clone().into(), limits.coin.asset.clone().into()];
-    Ok(view.ask::<PoolResponse>("swap", &swap::QueryMsg::PoolOf { stable: true, assets }).await?.pool)
+    Ok(tick.swap().pool_of(true, assets).await?.pool)
 }
 
 struct Market<'a> {
-    view: View<'a>,
+    tick: Tick<'a>,
     limits: &'a Limits,
     pool: u32,
     /// The keeper's balance of its stablecoin.
@@ -50,20 +49,20 @@ struct Market<'a> {
 }
 
 impl<'a> Market<'a> {
-    async fn query(view: View<'a>, account: &str, limits: &'a Limits) -> Result<Self> {
+    async fn query(tick: Tick<'a>, account: &str, limits: &'a Limits) -> Result<Self> {
         let coin = &limits.coin;
         let mut holdings = vec![Holding { token: coin.clone(), price18: PRICE_ONE, room: u128::MAX }];
         for (token, max) in &limits.accepted {
-            let (Some(band), Some(of_coin)) = (band(view, token).await?, band(view, coin).await?) else {
+            let (Some(band), Some(of_coin)) = (band(tick, token).await?, band(tick, coin).await?) else {
                 continue;
             };
             // In the keeper's stablecoin, which never counts as cheaper than a dollar.
             let price18 = mars_math::mul_div_floor(band.low18(), PRICE_ONE, of_coin.high18().max(PRICE_ONE));
-            let room = max.saturating_sub(view.balance(account, &token.asset).await?);
+            let room = max.saturating_sub(tick.balance(account, &token.asset).await?);
             holdings.push(Holding { token: token.clone(), price18: price18.unwrap_or(0), room });
         }
-        let (pool, balance) = (pool(view, limits).await?, view.balance(account, &coin.asset).await?);
-        Ok(Self { view, limits, pool, balance, holdings })
+        let (pool, balance) = (pool(tick, limits).await?, tick.balance(account, &coin.asset).await?);
+        Ok(Self { tick, limits, pool, balance, holdings })
     }
 
     fn route(&self, ask: &Asset) -> Vec<Hop> {
@@ -71,7 +70,7 @@ impl<'a> Market<'a> {
     }
 
     fn deadline(&self) -> u64 {
-        self.view.now.saturating_add(DEADLINE)
+        self.tick.now.saturating_add(DEADLINE)
     }
 
     fn basket(&self, min_out: Vec<AssetFloor>) -> BasketTerms {
@@ -87,10 +86,13 @@ impl<'a> Market<'a> {
             max_in: None,
             deadline: None,
         };
-        let Some(bought) = self.view.simulate::<SwapReceipt>("swap", &buy).await? else { return Ok(None) };
+        let Some(bought) = self.tick.ask::<Simulation<SwapReceipt>>("swap", &buy).await?.receipt else {
+            return Ok(None);
+        };
         let (amount, basket) = (Some(usdm.into()), self.basket(vec![]));
         let exit = treasury::QueryMsg::SimulateClaimBasket { id: None, amount, basket };
-        let Some(exited) = self.view.simulate::<BasketReceipt>("treasury", &exit).await? else {
+        let Some(exited) = self.tick.ask::<Simulation<BasketReceipt>>("treasury", &exit).await?.receipt
+        else {
             return Ok(None);
         };
         let exit =
@@ -103,7 +105,7 @@ impl<'a> Market<'a> {
         let coin = &self.limits.coin;
         let mint =
             treasury::QueryMsg::RequiredForMint { asset: coin.asset.clone().into(), usdm: usdm.into() };
-        let MintRequirement { amount: cost, simulation } = self.view.ask("treasury", &mint).await?;
+        let MintRequirement { amount: cost, simulation } = self.tick.ask("treasury", &mint).await?;
         if simulation.receipt.is_none() || cost.u128() > self.balance {
             return Ok(None);
         }
@@ -114,7 +116,7 @@ impl<'a> Market<'a> {
             min_out: None,
             deadline: None,
         };
-        let sold = self.view.simulate::<SwapReceipt>("swap", &sell).await?;
+        let sold = self.tick.ask::<Simulation<SwapReceipt>>("swap", &sell).await?.receipt;
         Ok(sold.and_then(|sold| Mint::new(coin, usdm, cost.u128(), sold.ask.amount.u128())))
     }
 
@@ -130,8 +132,8 @@ impl<'a> Market<'a> {
         let floor = |min: &AssetAmount| AssetFloor { asset: min.asset.clone().into(), least: min.amount };
         let basket = self.basket(exit.min_out.iter().map(floor).collect());
         let messages = vec![
-            Message::new("swap", &buy)?.paying(&coin.asset, exit.max_in),
-            Message::new("treasury", &treasury::Cw20HookMsg::ClaimBasket { basket })?.paying(usdm, exit.usdm),
+            self.tick.pay("swap", &buy, &coin.asset, exit.max_in)?,
+            self.tick.pay("treasury", &treasury::Cw20HookMsg::ClaimBasket { basket }, usdm, exit.usdm)?,
         ];
         let why = format!("{} uusdm cost less in pool {} than the exit pays", exit.usdm, self.pool);
         Ok(Call { messages, why, reward: Uint128::new(exit.min_gain()) })
@@ -144,15 +146,14 @@ impl<'a> Market<'a> {
         let (route, min_out) = (self.route(&coin.asset), mint.min_out.into());
         let sell = swap::Cw20HookMsg::Swap { route, min_out, deadline, recipient: None, miner: None };
         let messages = vec![
-            Message::new("treasury", &issue)?.paying(&coin.asset, mint.cost),
-            Message::new("swap", &sell)?.paying(usdm, mint.usdm),
+            self.tick.pay("treasury", &issue, &coin.asset, mint.cost)?,
+            self.tick.pay("swap", &sell, usdm, mint.usdm)?,
         ];
         let why = format!("{} uusdm sell for more in pool {} than they cost to mint", mint.usdm, self.pool);
         Ok(Call { messages, why, reward: Uint128::new(mint.min_gain()) })
     }
 }
 
-async fn band(view: View<'_>, token: &Token) -> Result<Option<PriceBand>> {
-    let query = OracleQuery::Price { asset: token.asset.clone().into() };
-    Ok(view.ask::<PriceResponse>("oracle", &query).await?.price.map(|price| price.band))
+async fn band(tick: Tick<'_>, token: &Token) -> Result<Option<PriceBand>> {
+    Ok(tick.oracle().price(token.asset.clone().into()).await?.price.map(|price| price.band))
 }

@@ -1,9 +1,9 @@
 use mars_client::Result;
 use mars_types::Epoch;
-use mars_types::treasury::{Clocks, EPOCH_STATE_KEY, ExecuteMsg, QueryMsg, Queue, RecoveryResponse};
+use mars_types::treasury::{Clocks, EPOCH_STATE_KEY, ExecuteMsg};
 use serde::Deserialize;
 
-use super::{Call, View};
+use crate::tick::{Call, Tick};
 
 /// Maximum time between epoch closes, seconds. The ceiling counts 12 epochs at most.
 const MAX_GAP: u64 = 720;
@@ -15,13 +15,13 @@ struct EpochState {
     closed_at: u64,
 }
 
-pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let epoch_state: EpochState = view.stored("treasury", EPOCH_STATE_KEY).await?;
-    let queue: Queue = view.ask("treasury", &QueryMsg::Queue {}).await?;
-    let recovery: RecoveryResponse = view.ask("treasury", &QueryMsg::Recovery {}).await?;
+pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
+    let epoch_state: EpochState = tick.stored("treasury", EPOCH_STATE_KEY).await?;
+    let queue = tick.treasury().queue().await?;
+    let recovery = tick.treasury().recovery().await?;
     let is_urgent = !queue.waiting.is_zero() || recovery.running.is_some() || has_clock(&recovery.clocks);
-    match is_due(epoch_state, is_urgent, view.now) {
-        Some(why) => Ok(vec![Call::new("treasury", &ExecuteMsg::Poke {}, why)?]),
+    match is_due(epoch_state, is_urgent, tick.now) {
+        Some(why) => Ok(vec![tick.call("treasury", &ExecuteMsg::Poke {}, why)?]),
         None => Ok(vec![]),
     }
 }

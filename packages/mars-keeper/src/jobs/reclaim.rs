@@ -2,38 +2,38 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::Result;
-use mars_client::coins::Coins;
-use mars_client::contracts::delegator::Delegator;
+use mars_client::protocol::delegator::Delegator;
 use mars_types::delegator::{ConfigResponse, ExecuteMsg, HoldingsResponse, QueryMsg};
-use mars_types::treasury::{self, AssetsResponse, Level};
+use mars_types::treasury::{AssetsResponse, Level};
 use mars_types::{Asset, AssetUnchecked};
 
-use super::{Call, View, asset_of, for_each_delegator};
+use super::for_each_delegator;
+use crate::tick::{Call, Tick, asset_of};
 
 /// Minimum rewards to move, in whole tokens.
 const MIN_REWARD: u128 = 10;
 
-pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    for_each_delegator(view, async |delegator| of(view, delegator).await).await
+pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
+    for_each_delegator(tick, async |delegator| of(tick, delegator).await).await
 }
 
-async fn of(view: View<'_>, Delegator { name, address, .. }: &Delegator) -> Result<Vec<Call>> {
-    let config: ConfigResponse = view.chain.smart(address, &QueryMsg::Config {}).await?;
-    let holdings: HoldingsResponse = view.chain.smart(address, &QueryMsg::Holdings {}).await?;
-    let (coins, mut calls) = (Coins::of(view.network), vec![]);
+async fn of(tick: Tick<'_>, Delegator { name, address, .. }: &Delegator) -> Result<Vec<Call>> {
+    let config: ConfigResponse = tick.chain().smart(address, &QueryMsg::Config {}).await?;
+    let holdings: HoldingsResponse = tick.chain().smart(address, &QueryMsg::Holdings {}).await?;
+    let (coins, mut calls) = (tick.coins(), vec![]);
     let (mut has_claim, mut is_idle) = (!holdings.claimable.is_zero(), has_returned(&holdings));
     let give_back = |asset: &Asset| {
-        let why = format!("{name} has {} that is not staked", view.symbol(asset));
-        Call::at(address, &ExecuteMsg::GiveBack { asset: Some(asset.clone().into()) }, why)
+        let why = format!("{name} has {} that is not staked", tick.symbol(asset));
+        tick.call_at(address, &ExecuteMsg::GiveBack { asset: Some(asset.clone().into()) }, why)
     };
-    for listed in &view.network.assets {
+    for listed in &tick.network().assets {
         let Some(denom) = coins.denom(&AssetUnchecked::from(listed)) else { continue };
         let (asset, min) =
             (asset_of(listed), MIN_REWARD.saturating_mul(10u128.saturating_pow(listed.decimals())));
         has_claim |= rewards(&holdings, &denom) >= min;
         if asset == config.asset {
             is_idle |= holdings.idle.u128() >= min;
-        } else if view.balance(address, &asset).await? >= min && home_takes(view, &config, &asset).await? {
+        } else if tick.balance(address, &asset).await? >= min && home_takes(tick, &config, &asset).await? {
             calls.push(give_back(&asset)?);
         }
     }
@@ -41,7 +41,7 @@ async fn of(view: View<'_>, Delegator { name, address, .. }: &Delegator) -> Resu
         calls.push(give_back(&config.asset)?);
     }
     if has_claim {
-        calls.push(Call::at(address, &ExecuteMsg::Claim {}, format!("{name} has something to claim"))?);
+        calls.push(tick.call_at(address, &ExecuteMsg::Claim {}, format!("{name} has something to claim"))?);
     }
     Ok(calls)
 }
@@ -57,11 +57,11 @@ fn rewards(holdings: &HoldingsResponse, denom: &str) -> u128 {
 }
 
 /// Besides the staked asset, the treasury takes only listed stablecoins.
-async fn home_takes(view: View<'_>, config: &ConfigResponse, asset: &Asset) -> Result<bool> {
+async fn home_takes(tick: Tick<'_>, config: &ConfigResponse, asset: &Asset) -> Result<bool> {
     if config.home != config.treasury {
         return Ok(true);
     }
-    let AssetsResponse { assets } = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
+    let AssetsResponse { assets } = tick.treasury().assets().await?;
     Ok(assets.iter().any(|entry| entry.asset == *asset && entry.listed && entry.level == Level::Stable))
 }
 

@@ -1,21 +1,19 @@
 use mars_client::Result;
-use mars_types::treasury::{
-    ExecuteMsg, Position, PositionKind, PositionsResponse, QueryMsg, RecoveryResponse,
-};
+use mars_types::treasury::{ExecuteMsg, Position, PositionKind};
 
-use super::{Call, View};
+use crate::tick::{Call, Tick};
 
 /// In recovery, withdraws all liquidity that backs USDM.
-pub async fn due(view: View<'_>) -> Result<Vec<Call>> {
-    let recovery: RecoveryResponse = view.ask("treasury", &QueryMsg::Recovery {}).await?;
+pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
+    let recovery = tick.treasury().recovery().await?;
     if recovery.running.is_none() {
         return Ok(vec![]);
     }
-    let positions: PositionsResponse = view.ask("treasury", &QueryMsg::Positions {}).await?;
+    let positions = tick.treasury().positions().await?;
     let left = positions.positions.iter().map(|entry| &entry.position).filter(|position| is_due(position));
     left.map(|position| {
         let pool = position.pool;
-        Call::new(
+        tick.call(
             "treasury",
             &ExecuteMsg::Unwind { pool },
             format!("recovery needs the liquidity in pool {pool}"),

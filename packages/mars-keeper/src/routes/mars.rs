@@ -7,7 +7,7 @@ use mars_types::hyperlane::{QueryMsg, RouteResponse, RoutesResponse, UnpaidRespo
 use super::CONTRACT;
 use super::chains::{Escrow, Totals};
 use super::error::Result;
-use crate::jobs::View;
+use crate::tick::Tick;
 
 /// All of its queries see the same block.
 pub struct Snapshot {
@@ -18,8 +18,8 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    pub async fn take(view: View<'_>, domain: u32) -> Result<Self> {
-        let (chain, contract) = (view.chain.pinned().await?, view.address(CONTRACT)?.to_string());
+    pub async fn take(tick: Tick<'_>, domain: u32) -> Result<Self> {
+        let (chain, contract) = (tick.chain().pinned().await?, tick.contract(CONTRACT)?.to_string());
         let RoutesResponse { time, routes } = chain.smart(&contract, &QueryMsg::Routes {}).await?;
         let route = routes.into_iter().find(|route| route.terms.domain == domain);
         let route = route.ok_or_else(|| Error::NotFound(format!("there is no route to domain {domain}")))?;

@@ -7,15 +7,14 @@ use std::process::Stdio;
 use std::time::UNIX_EPOCH;
 
 use cosmwasm_std::Decimal;
-use mars_client::chain::Chain;
+use mars_client::Mars;
 use mars_client::io::text;
-use mars_client::network::Network;
 use mars_client::network::amount::find_asset;
 use reqwest::Url;
 use tokio::io::{AsyncRead, AsyncReadExt};
 
 use super::fields::{Fields, number};
-use crate::jobs::asset_of;
+use crate::tick::asset_of;
 use crate::web::{Backoff, Request, Web, WebError, in_time};
 use crate::{environment, pool, price_list};
 
@@ -70,22 +69,20 @@ impl Origin {
 
 /// The clients for the chain and for servers.
 pub struct Clients {
-    chain: Chain,
-    network: Network,
+    mars: Mars,
     web: Web,
     /// By service.
     backoffs: RefCell<BTreeMap<String, Backoff>>,
 }
 
 impl Clients {
-    pub fn new(chain: Chain, network: Network) -> reqwest::Result<Self> {
-        Ok(Self { chain, network, web: Web::new()?, backoffs: RefCell::default() })
+    pub fn new(mars: Mars) -> reqwest::Result<Self> {
+        Ok(Self { mars, web: Web::new()?, backoffs: RefCell::default() })
     }
 
     async fn pool_average(&self, name: &str) -> Result<Decimal, String> {
-        let asset = asset_of(find_asset(name, &self.network.assets).map_err(|error| error.to_string())?);
-        let averages =
-            pool::averages(&self.chain, &self.network, &asset).await.map_err(|error| error.to_string())?;
+        let asset = asset_of(find_asset(name, self.mars.file_assets()).map_err(|error| error.to_string())?);
+        let averages = pool::averages(&self.mars, &asset).await.map_err(|error| error.to_string())?;
         Ok(averages.ok_or_else(|| format!("the oracle has no pool that prices {name}"))?.half_hour)
     }
 

@@ -17,7 +17,8 @@ fn command(script: &str) -> Value {
 
 async fn read(source: &Value, now: u64) -> Result<String, String> {
     let network = serde_json::from_value(json!({"chain_id": "c", "bech32_prefix": "mars"})).unwrap();
-    let clients = Clients::new(Chain::new("http://127.0.0.1:1").unwrap(), network).unwrap();
+    let clients =
+        Clients::new(mars_client::Mars::new(Chain::new("http://127.0.0.1:1").unwrap(), network)).unwrap();
     Ok(reader(source)?.read(&clients, now).await?.price.to_string())
 }
 

@@ -2,32 +2,31 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::Result;
-use mars_client::contracts::notes::{Lending, OwnLoan, Positions};
-use mars_client::contracts::value::Risk;
 use mars_client::io::moment::utc;
 use mars_client::network::amount::decimal_text;
+use mars_client::protocol::loans::{Lending, OwnLoan, Positions};
+use mars_client::protocol::value::Risk;
 use mars_types::fixed_income::DAY;
 
 use crate::alerts::Alert;
-use crate::jobs::View;
 use crate::loans::{self, Troubled};
+use crate::tick::Tick;
 
 /// The oracle follows a fall of 10% at once, and that liquidates a loan below about this health, in basis points.
 const MIN_HEALTH: Uint128 = Uint128::new(11_000);
 /// Seconds before maturity from which a borrower is reminded. A loan can be rolled over until the last day begins.
 const NOTICE: u64 = 3 * DAY;
 
-pub async fn alerts(view: View<'_>, account: &str) -> Result<Vec<Alert>> {
-    let Positions { loans: own, lending } =
-        Positions::query(view.chain, view.network, account, view.now).await?;
+pub async fn alerts(tick: Tick<'_>, account: &str) -> Result<Vec<Alert>> {
+    let Positions { loans: own, lending } = Positions::query(tick.mars, account, tick.now).await?;
     let mut alerts = vec![];
     for loan in own.iter().filter(|own| !own.loan.due.is_zero()) {
-        let about = format!("{} due {}", view.symbol(&loan.loan.asset), day(loan.date));
+        let about = format!("{} due {}", tick.symbol(&loan.loan.asset), day(loan.date));
         alerts.extend(health(loan, &about));
-        alerts.extend(deadline(loan, &about, view.now));
+        alerts.extend(deadline(loan, &about, tick.now));
     }
     if !lending.is_empty() {
-        let troubled = loans::troubled(view).await?;
+        let troubled = loans::troubled(tick).await?;
         alerts.extend(lending.iter().flat_map(|own| notes(own, &troubled)));
     }
     Ok(alerts)

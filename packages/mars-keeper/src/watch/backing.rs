@@ -3,17 +3,16 @@
 use cosmwasm_std::Decimal;
 use mars_client::Result;
 use mars_client::network::amount::find_asset;
-use mars_types::oracle::{InspectResponse, QueryMsg};
 use mars_types::treasury::Level;
 
 use crate::alerts::Alert;
 use crate::config::{AssetConfig, Sources};
 use crate::health::Health;
 use crate::jobs::guard::assets::{self, Guarded};
-use crate::jobs::{View, asset_of};
 use crate::markets::Markets;
 use crate::node::clock;
 use crate::source::Source;
+use crate::tick::{Tick, asset_of};
 use crate::watcher::Watcher;
 
 /// In percent of the price that the treasury counts, worst first. Each is a new alert, so that a lasting small gap
@@ -34,23 +33,23 @@ impl<'a> Backing<'a> {
         Self { sources, markets: None, health: Health::default() }
     }
 
-    pub async fn alerts(&mut self, watcher: &Watcher, view: View<'_>) -> Result<Vec<Alert>> {
-        let mut backing = assets::query(view).await?;
+    pub async fn alerts(&mut self, watcher: &Watcher, tick: Tick<'_>) -> Result<Vec<Alert>> {
+        let mut backing = assets::query(tick).await?;
         backing.retain(matters);
-        let (configs, mut alerts) = self.configs(view, &backing);
+        let (configs, mut alerts) = self.configs(tick, &backing);
         let names: Vec<String> = configs.iter().map(|config| config.name.clone()).collect();
         let markets = match self.markets.take().filter(|(known, _)| *known == names) {
             Some((_, markets)) => markets,
             None => {
                 self.health = Health::default();
-                Markets::new(&Sources { assets: configs, ..self.sources.clone() }, view.network, view.chain)?
+                Markets::new(&Sources { assets: configs, ..self.sources.clone() }, tick.mars)?
             }
         };
         let prices = self.markets.insert((names, markets)).1.prices(watcher, &self.health).await?;
         for asset in &backing {
-            let name = view.symbol(&asset.entry.asset);
+            let name = tick.symbol(&asset.entry.asset);
             let market = asset.price_among(&prices).and_then(|own| own.ceiling).map(Decimal::raw);
-            match market.zip(counted_price(view, asset).await?) {
+            match market.zip(counted_price(tick, asset).await?) {
                 Some((market, counted)) => alerts.extend(fall(&name, asset.entry.level, market, counted)),
                 // An outage is announced once it has lasted.
                 None => alerts.push(Alert::new("price", name, "").silent()),
@@ -62,10 +61,10 @@ impl<'a> Backing<'a> {
     }
 
     /// The sources of each asset under its symbol, and an alert for each asset without one.
-    fn configs(&self, view: View<'_>, backing: &[Guarded]) -> (Vec<AssetConfig>, Vec<Alert>) {
-        let (mut configs, mut alerts, known) = (vec![], vec![], &view.network.assets);
+    fn configs(&self, tick: Tick<'_>, backing: &[Guarded]) -> (Vec<AssetConfig>, Vec<Alert>) {
+        let (mut configs, mut alerts, known) = (vec![], vec![], &tick.network().assets);
         for asset in backing.iter().map(|asset| &asset.entry.asset) {
-            let name = view.symbol(asset);
+            let name = tick.symbol(asset);
             let is_meant = |name: &str| find_asset(name, known).is_ok_and(|known| asset_of(known) == *asset);
             if let Some(own) = self.sources.assets.iter().find(|config| is_meant(&config.name)) {
                 configs.push(AssetConfig { name, ..own.clone() });
@@ -87,12 +86,16 @@ fn matters(asset: &Guarded) -> bool {
 }
 
 /// A stablecoin should be worth a dollar, whatever its feeders say.
-async fn counted_price(view: View<'_>, asset: &Guarded) -> Result<Option<Decimal>> {
+async fn counted_price(tick: Tick<'_>, asset: &Guarded) -> Result<Option<Decimal>> {
     if let Some(price) = asset.fixed_price().or((asset.entry.level == Level::Stable).then(Decimal::one)) {
         return Ok(Some(price));
     }
-    let query = QueryMsg::Inspect { asset: asset.entry.asset.clone().into() };
-    Ok(view.ask::<InspectResponse>("oracle", &query).await?.limited_price().map(|price| price.median))
+    Ok(tick
+        .oracle()
+        .inspect(asset.entry.asset.clone().into())
+        .await?
+        .limited_price()
+        .map(|price| price.median))
 }
 
 fn fall(name: &str, level: Level, market: Decimal, counted: Decimal) -> Option<Alert> {

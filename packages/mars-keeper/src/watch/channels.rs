@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use mars_client::Result;
 use mars_client::interchain::ibc::{Client, Hop};
 use mars_types::Asset;
-use mars_types::bridge::{LanesResponse, PortResponse, QueryMsg as BridgeQuery};
-use mars_types::treasury::{AssetsResponse, QueryMsg as TreasuryQuery};
+use mars_types::bridge::PortResponse;
+use mars_types::treasury::AssetsResponse;
 
 use super::or_unanswered;
 use crate::alerts::Alert;
-use crate::jobs::View;
 use crate::metrics::Metrics;
+use crate::tick::Tick;
 use crate::{foreign, gauges};
 
 /// A client that expires sooner needs a relayer, seconds.
@@ -27,42 +27,42 @@ pub struct Channels {
 
 impl Channels {
     /// Checks the channels that have a lane. Anyone can open others.
-    pub async fn bridge(&mut self, view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-        let PortResponse { port_id } = view.ask("bridge", &BridgeQuery::Port {}).await?;
-        let lanes: LanesResponse = view.ask("bridge", &BridgeQuery::Lanes {}).await?;
+    pub async fn bridge(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+        let PortResponse { port_id } = tick.bridge().port().await?;
+        let lanes = tick.bridge().lanes().await?;
         let channels: BTreeSet<String> = lanes.lanes.into_iter().map(|lane| lane.channel).collect();
         let mut alerts = vec![];
         for channel_id in channels {
-            alerts.extend(self.channel(view, metrics, &Hop { port_id: port_id.clone(), channel_id }).await);
+            alerts.extend(self.channel(tick, metrics, &Hop { port_id: port_id.clone(), channel_id }).await);
         }
         Ok(alerts)
     }
 
     /// Checks the channel of each coin that the treasury accepts, or still pays out in exits.
-    pub async fn foreign_coins(&mut self, view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-        let AssetsResponse { assets } = view.ask("treasury", &TreasuryQuery::Assets {}).await?;
+    pub async fn foreign_coins(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+        let AssetsResponse { assets } = tick.treasury().assets().await?;
         let mut alerts = vec![];
         for entry in assets.iter().filter(|entry| entry.listed || !entry.held.is_zero()) {
             if let Asset::Native(denom) = &entry.asset
                 && denom.starts_with("ibc/")
             {
-                alerts.extend(or_unanswered(denom, self.coin(view, metrics, denom).await));
+                alerts.extend(or_unanswered(denom, self.coin(tick, metrics, denom).await));
             }
         }
         Ok(alerts)
     }
 
-    async fn coin(&mut self, view: View<'_>, metrics: &Metrics, denom: &str) -> Result<Vec<Alert>> {
-        let (_, hop) = foreign::last_hop(view, denom).await?;
-        Ok(self.channel(view, metrics, &hop).await)
+    async fn coin(&mut self, tick: Tick<'_>, metrics: &Metrics, denom: &str) -> Result<Vec<Alert>> {
+        let (_, hop) = foreign::last_hop(tick, denom).await?;
+        Ok(self.channel(tick, metrics, &hop).await)
     }
 
-    async fn channel(&mut self, view: View<'_>, metrics: &Metrics, hop: &Hop) -> Vec<Alert> {
+    async fn channel(&mut self, tick: Tick<'_>, metrics: &Metrics, hop: &Hop) -> Vec<Alert> {
         let id = &hop.channel_id;
         let client =
-            view.chain.ibc_client_of(hop).await.map(|client| check_client(&client, view.now, metrics));
-        let stuck = view.chain.ibc_oldest_in_flight(hop).await.map(|oldest| {
-            let seconds = self.transit(id, oldest, view.now).filter(|seconds| *seconds > MAX_TRANSIT);
+            tick.chain().ibc_client_of(hop).await.map(|client| check_client(&client, tick.now, metrics));
+        let stuck = tick.chain().ibc_oldest_in_flight(hop).await.map(|oldest| {
+            let seconds = self.transit(id, oldest, tick.now).filter(|seconds| *seconds > MAX_TRANSIT);
             Vec::from_iter(seconds.map(|seconds| {
                 let text =
                     format!("a transfer over {id} has been pending for {seconds} s; is a relayer running?");
@@ -140,7 +140,8 @@ mod tests {
     async fn a_stuck_transfer_of_a_backing_coin_is_an_alert_without_a_bridge() {
         let contracts = json!({"treasury": {"address": "t", "code_id": 1, "checksum": ""}});
         let network = json!({"chain_id": "c", "bech32_prefix": "mars", "mars": {"contracts": contracts}});
-        let (network, metrics) = (&serde_json::from_value(network).unwrap(), Metrics::new().unwrap());
+        let network: mars_client::network::Network = serde_json::from_value(network).unwrap();
+        let metrics = Metrics::new().unwrap();
         for channel in ["channel-0", "08-wasm-7"] {
             let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
             let chain = &Chain::new(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
@@ -150,7 +151,10 @@ mod tests {
             let mut watch = Channels::default();
             for (now, is_stuck) in [(0, false), (900, false), (901, true)] {
                 let found = watch
-                    .foreign_coins(View { chain, network, debtors: &Default::default(), now }, &metrics)
+                    .foreign_coins(
+                        Tick::new(&mars_client::Mars::new(chain.clone(), network.clone()), now),
+                        &metrics,
+                    )
                     .await
                     .unwrap();
                 assert_eq!(

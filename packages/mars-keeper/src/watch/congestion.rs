@@ -5,19 +5,21 @@ use mars_client::Result;
 use mars_client::network::GasPrice;
 
 use crate::alerts::Alert;
-use crate::jobs::View;
+use crate::tick::Tick;
 
 /// From this multiple of the network file's gas price, the chain counts as congested.
 const SURGE: Decimal = Decimal::percent(200);
 
 /// Needs both signs: a backlog at the minimum price raises no quote, and high bids can keep the mempool short.
-pub async fn alerts(view: View<'_>) -> Result<Vec<Alert>> {
-    let backlog = view.chain.backlog().await?;
+pub async fn alerts(tick: Tick<'_>) -> Result<Vec<Alert>> {
+    let backlog = tick.chain().backlog().await?;
     let mut signs =
         Vec::from_iter(backlog.map(|count| format!("{count} transactions wait behind full blocks")));
-    if let Some(token) = view.network.fees.fee_tokens.first() {
+    if let Some(token) = tick.network().fees.fee_tokens.first() {
         let usual = token.gas_price()?;
-        signs.extend(view.chain.quoted_gas_price(&token.denom).await?.and_then(|quote| surge(quote, &usual)));
+        signs.extend(
+            tick.chain().quoted_gas_price(&token.denom).await?.and_then(|quote| surge(quote, &usual)),
+        );
     }
     if signs.is_empty() {
         return Ok(vec![]);

@@ -14,8 +14,8 @@ use mars_client::interchain::escrow::{self, Probe, Unchecked};
 
 use crate::alerts::Alert;
 use crate::gauges;
-use crate::jobs::View;
 use crate::metrics::Metrics;
+use crate::tick::Tick;
 
 /// A voucher that has no verdict for this long needs another node, seconds.
 const MAX_UNCHECKED: u64 = 1_800;
@@ -66,18 +66,17 @@ impl Escrows {
     /// Also logs each change of a voucher's standing.
     pub async fn alerts(
         &mut self,
-        view: View<'_>,
+        tick: Tick<'_>,
         metrics: &Metrics,
         log: &dyn Fn(&str),
     ) -> Result<Vec<Alert>> {
-        let View { chain, network, now, .. } = view;
-        let vouchers = escrow::vouchers(chain, network).await?;
-        let verdicts = vouchers
-            .iter()
-            .map(|it| join(escrow::check(chain, network, &it.base), escrow::probe(chain, network, &it.base)));
+        let Tick { mars, now, .. } = tick;
+        let vouchers = escrow::vouchers(mars).await?;
+        let verdicts =
+            vouchers.iter().map(|it| join(escrow::check(mars, &it.base), escrow::probe(mars, &it.base)));
         let verdicts = join_all(verdicts).await;
         // Any chain counts, because a forged upgrade of the client could rename the issuer's.
-        let lists_nodes = network.mars.chains.iter().any(|other| other.rpc().is_some());
+        let lists_nodes = mars.network().mars.chains.iter().any(|other| other.rpc().is_some());
         let (earlier, mut alerts, mut shortfalls) = (std::mem::take(&mut self.figures), vec![], vec![]);
         for (voucher, (verdict, probe)) in vouchers.iter().zip(verdicts) {
             let holds_coins = verdict.as_ref().is_ok_and(|verdict| !verdict.figures.escrow.is_zero());

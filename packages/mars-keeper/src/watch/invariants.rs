@@ -1,20 +1,20 @@
 //! Contracts whose accounts do not add up.
 
 use mars_client::Result;
-use mars_client::contracts::invariants::{self, Audit};
+use mars_client::protocol::invariants::{self, Audit};
 use mars_types::Invariant;
 
 use super::{contracts, or_unanswered};
 use crate::alerts::Alert;
 use crate::gauges;
-use crate::jobs::View;
 use crate::metrics::Metrics;
+use crate::tick::Tick;
 
 /// Returns an alert for each invariant that does not hold.
-pub async fn violations(view: View<'_>, metrics: &Metrics) -> Vec<Alert> {
+pub async fn violations(tick: Tick<'_>, metrics: &Metrics) -> Vec<Alert> {
     let (mut found, mut complete) = (vec![], vec![]);
-    for contract in contracts(view) {
-        let audit = invariants::audit(view.chain, view.network, contract).await;
+    for contract in contracts(tick) {
+        let audit = invariants::audit(tick.mars, contract).await;
         complete.push((contract, u8::from(audit.as_ref().is_ok_and(|audit| audit.gap.is_none()))));
         found.extend(alerts(contract, audit));
     }
@@ -45,7 +45,7 @@ fn alerts(contract: &str, audit: Result<Audit>) -> Vec<Alert> {
 #[cfg(test)]
 mod tests {
     use mars_client::Error;
-    use mars_client::contracts::invariants::Gap;
+    use mars_client::protocol::invariants::Gap;
     use serde_json::json;
 
     use super::*;

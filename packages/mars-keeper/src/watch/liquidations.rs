@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use mars_client::Result;
 
 use crate::alerts::Alert;
-use crate::jobs::View;
 use crate::metrics::Metrics;
+use crate::tick::Tick;
 use crate::{gauges, loans};
 
 /// A loan that can be liquidated for longer needs a liquidator, seconds.
@@ -21,17 +21,17 @@ pub struct Liquidations {
 }
 
 impl Liquidations {
-    pub async fn alerts(&mut self, view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-        let found = loans::troubled(view).await?.into_iter().map(
+    pub async fn alerts(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+        let found = loans::troubled(tick).await?.into_iter().map(
             |loans::Troubled { date, loan, full_bonus, .. }| {
                 // Loans that are only late must not hide those that endanger lenders.
                 let state = if full_bonus.is_some() { "" } else { ", undercollateralized" };
-                let about = format!("{} due at {date}{state}", view.symbol(&loan.asset));
-                ((about, loan.borrower.into_string()), loan.late_after.unwrap_or(u64::MAX).min(view.now))
+                let about = format!("{} due at {date}{state}", tick.symbol(&loan.asset));
+                ((about, loan.borrower.into_string()), loan.late_after.unwrap_or(u64::MAX).min(tick.now))
             },
         );
         metrics.set(gauges::TROUBLED_LOANS, &[], found.len());
-        Ok(self.lasting(found.collect(), view.now))
+        Ok(self.lasting(found.collect(), tick.now))
     }
 
     /// One alert for all loans of an asset and a maturity, because a crash hits many at once.

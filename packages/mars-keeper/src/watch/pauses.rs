@@ -1,31 +1,31 @@
 //! Running pauses, and those that are about to end.
 
-use mars_client::contracts::pauses;
 use mars_client::io::moment::utc;
+use mars_client::protocol::pauses;
 
 use super::or_unanswered;
 use crate::alerts::Alert;
 use crate::gauges;
-use crate::jobs::View;
 use crate::metrics::Metrics;
+use crate::tick::Tick;
 
 /// The time that the guardian's signers get to renew a pause, seconds.
 const NOTICE: u64 = 2 * 86_400;
 
 pub async fn alerts(
-    view: View<'_>,
+    tick: Tick<'_>,
     contracts: impl IntoIterator<Item = &str>,
     metrics: &Metrics,
 ) -> Vec<Alert> {
     let (mut alerts, mut ends) = (vec![], vec![]);
     for contract in contracts {
-        let found = pauses::watched(view.chain, view.network, contract).await.map(|entries| {
+        let found = pauses::watched(tick.mars, contract).await.map(|entries| {
             let mut found = vec![];
             for entry in entries.into_iter().filter(|entry| entry.paused) {
                 let about = format!("{contract} {}", entry.switch);
                 found.push(Alert::new("pause", &about, "it is paused"));
                 let Some(until) = entry.state.pause.and_then(|pause| pause.until) else { continue };
-                if until.saturating_sub(view.now) <= NOTICE {
+                if until.saturating_sub(tick.now) <= NOTICE {
                     found.push(Alert::new(
                         "pause_ending",
                         &about,

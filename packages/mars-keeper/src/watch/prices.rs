@@ -3,13 +3,13 @@
 use cosmwasm_std::Addr;
 use mars_client::Result;
 use mars_types::Asset;
-use mars_types::oracle::{FeedsResponse, PriceResponse, QueryMsg, SourceEntry};
-use mars_types::treasury::{AssetsResponse, QueryMsg as TreasuryQuery};
+use mars_types::oracle::SourceEntry;
+use mars_types::treasury::AssetsResponse;
 
 use super::or_unanswered;
 use crate::alerts::Alert;
-use crate::jobs::View;
 use crate::metrics::Metrics;
+use crate::tick::Tick;
 use crate::{feed, gauges, loans};
 
 /// The state of one asset's price.
@@ -39,16 +39,16 @@ impl Feeders {
     }
 }
 
-pub async fn alerts(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-    let sources = feed::sources(view).await?.sources;
+pub async fn alerts(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+    let sources = feed::sources(tick).await?.sources;
     let (mut alerts, mut states) = (vec![], vec![]);
-    for asset in needed(view).await? {
-        let found = State::query(view, &asset, &sources).await.map(|state| {
+    for asset in needed(tick).await? {
+        let found = State::query(tick, &asset, &sources).await.map(|state| {
             let found = state.alerts();
             states.push(state);
             found
         });
-        alerts.extend(or_unanswered(&format!("price of {}", view.symbol(&asset)), found));
+        alerts.extend(or_unanswered(&format!("price of {}", tick.symbol(&asset)), found));
     }
     metrics.replace(gauges::PRICED, states.iter().map(|it| (&it.name, u8::from(it.missing.is_none()))));
     metrics.replace(gauges::HELD, states.iter().map(|it| (&it.name, u8::from(it.is_held))));
@@ -58,26 +58,24 @@ pub async fn alerts(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
 }
 
 /// XMS, the assets that the treasury accepts or holds, and those that secure a debt.
-async fn needed(view: View<'_>) -> Result<Vec<Asset>> {
-    let AssetsResponse { assets } = view.ask("treasury", &TreasuryQuery::Assets {}).await?;
-    let mut needed = vec![Asset::Cw20(Addr::unchecked(view.address("xms")?))];
+async fn needed(tick: Tick<'_>) -> Result<Vec<Asset>> {
+    let AssetsResponse { assets } = tick.treasury().assets().await?;
+    let mut needed = vec![Asset::Cw20(Addr::unchecked(tick.contract("xms")?))];
     needed.extend(assets.into_iter().filter(|it| it.listed || !it.held.is_zero()).map(|it| it.asset));
-    needed.extend(loans::securing_debt(view).await?);
+    needed.extend(loans::securing_debt(tick).await?);
     needed.sort_by_key(Asset::key);
     needed.dedup();
     Ok(needed)
 }
 
 impl State {
-    async fn query(view: View<'_>, asset: &Asset, sources: &[SourceEntry]) -> Result<Self> {
-        let response: PriceResponse =
-            view.ask("oracle", &QueryMsg::Price { asset: asset.clone().into() }).await?;
+    async fn query(tick: Tick<'_>, asset: &Asset, sources: &[SourceEntry]) -> Result<Self> {
+        let response = tick.oracle().price(asset.clone().into()).await?;
         let missing = response.refusal.as_ref().map(ToString::to_string);
-        let mut state = Self { name: view.symbol(asset), missing, is_held: false, feeders: None };
+        let mut state = Self { name: tick.symbol(asset), missing, is_held: false, feeders: None };
         let source = sources.iter().find(|entry| entry.asset == *asset);
         if let Some((listed, rules)) = source.and_then(|entry| entry.source.feeders()) {
-            let reports: FeedsResponse =
-                view.ask("oracle", &QueryMsg::Feeds { asset: asset.clone().into() }).await?;
+            let reports = tick.oracle().feeds(asset.clone().into()).await?;
             let counted = reports.feeds.iter().filter(|report| report.fresh).count();
             state.feeders = Some(Feeders { listed: listed.len(), counted, needed: rules.min_fresh.into() });
             state.is_held = response.held.is_some();

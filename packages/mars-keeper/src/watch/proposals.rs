@@ -5,15 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use mars_client::Result;
 use mars_client::chain::governance::Proposal;
 use mars_client::chain::health_check::{Gap, HealthCheck};
-use mars_client::contracts::list;
 use mars_client::io::moment::utc;
 use mars_types::governance::{ProposalSummary, Status};
 
 use super::health_checks::{HealthChecks, PATIENCE, warning};
 use crate::alerts::{Alert, quoted};
 use crate::gauges;
-use crate::jobs::{View, vote};
+use crate::jobs::vote;
 use crate::metrics::Metrics;
+use crate::tick::Tick;
 
 /// A vote that is missing for longer needs a keeper that casts it, seconds.
 const MAX_UNCAST: u64 = 3_600;
@@ -29,13 +29,13 @@ pub struct Proposals {
 
 impl Proposals {
     /// An alert for each open proposal.
-    pub async fn of_dao(&mut self, view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-        let dao = view.address("governance")?;
-        let mut found = list::proposals(view.chain, dao, self.first..u64::MAX, usize::MAX).await?;
-        self.retain_open(&mut found, view.now);
+    pub async fn of_dao(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+        let dao = tick.contract("governance")?;
+        let mut found = tick.governance().newest(self.first..u64::MAX, usize::MAX).await?;
+        self.retain_open(&mut found, tick.now);
         let heavy = found.iter().filter(|summary| summary.heavy);
         metrics.replace(gauges::PROPOSAL_END, heavy.map(|it| (it.proposal, it.eta.unwrap_or(it.ends))));
-        Ok(found.iter().filter_map(|summary| notice(summary, view.now)).collect())
+        Ok(found.iter().filter_map(|summary| notice(summary, tick.now)).collect())
     }
 
     /// Drops the closed proposals, and notes where the next round can begin. `found` has the newest first.
@@ -46,21 +46,22 @@ impl Proposals {
     }
 
     /// The chain's own governance can replace any contract.
-    pub async fn of_chain(&mut self, view: View<'_>) -> Result<Vec<Alert>> {
-        let open = view.chain.open_proposals().await?;
-        let simulate = |proposal| HealthCheck::of(view.chain, Some(view.network), proposal);
-        let changed = self.health_checks.refresh(&open, view.now, PATIENCE, simulate).await;
+    pub async fn of_chain(&mut self, tick: Tick<'_>) -> Result<Vec<Alert>> {
+        let open = tick.chain().open_proposals().await?;
+        let simulate = |proposal| HealthCheck::of(tick.mars, proposal);
+        let changed = self.health_checks.refresh(&open, tick.now, PATIENCE, simulate).await;
         let alert = |proposal: &Proposal| {
-            let alert = chain_notice(proposal, &self.health_checks.of(proposal), &view.network.bech32_prefix);
+            let alert =
+                chain_notice(proposal, &self.health_checks.of(proposal), &tick.network().bech32_prefix);
             if changed.contains(&proposal.id) { alert.with_news() } else { alert }
         };
         Ok(open.iter().map(alert).collect())
     }
 
-    pub async fn votes(&mut self, view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-        let due: Vec<String> = vote::due(view).await?.into_iter().map(|call| call.why).collect();
+    pub async fn votes(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+        let due: Vec<String> = vote::due(tick).await?.into_iter().map(|call| call.why).collect();
         metrics.set(gauges::UNCAST_VOTES, &[], due.len());
-        Ok(self.overdue_votes(due, view.now))
+        Ok(self.overdue_votes(due, tick.now))
     }
 
     fn overdue_votes(&mut self, due: Vec<String>, now: u64) -> Vec<Alert> {

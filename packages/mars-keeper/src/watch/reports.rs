@@ -6,14 +6,14 @@ use mars_client::Result;
 use mars_client::chain::BlockResults;
 use mars_types::Asset;
 use mars_types::events::{Feed, TypedEvent};
-use mars_types::oracle::{self, AcceptedMedian, FeedsResponse};
-use mars_types::treasury::{self, AssetsResponse, Level};
+use mars_types::oracle::AcceptedMedian;
+use mars_types::treasury::{AssetsResponse, Level};
 
 use super::or_unanswered;
 use crate::alerts::Alert;
 use crate::feed;
-use crate::jobs::View;
 use crate::spikes::{Spike, Spikes};
+use crate::tick::Tick;
 
 /// The most blocks to read in one round, so that catching up cannot hold up the other checks for long.
 const MAX_BLOCKS: u64 = 600;
@@ -27,28 +27,29 @@ pub struct Reports {
 
 impl Reports {
     /// Reads the blocks since the last round. A block that fails is read again in the next one.
-    pub async fn alerts(&mut self, view: View<'_>) -> Vec<Alert> {
+    pub async fn alerts(&mut self, tick: Tick<'_>) -> Vec<Alert> {
         let mut alerts = vec![];
-        let read = self.read(view, &mut alerts).await;
+        let read = self.read(tick, &mut alerts).await;
         alerts.extend(or_unanswered("price reports", read.map(|()| vec![])));
         alerts
     }
 
-    async fn read(&mut self, view: View<'_>, alerts: &mut Vec<Alert>) -> Result<()> {
-        let Some(last) = self.height else { return self.start(view).await };
-        let latest = view.chain.status().await?.height;
-        let AssetsResponse { assets } = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
+    async fn read(&mut self, tick: Tick<'_>, alerts: &mut Vec<Alert>) -> Result<()> {
+        let Some(last) = self.height else { return self.start(tick).await };
+        let latest = tick.chain().status().await?.height;
+        let AssetsResponse { assets } = tick.treasury().assets().await?;
         let skipped = last.max(latest.saturating_sub(MAX_BLOCKS));
         if skipped > last {
             let text = format!("the watcher fell behind, and skipped blocks {} to {skipped}", last + 1);
             alerts.push(Alert::new("unanswered", "old price reports", text));
         }
         for height in skipped.saturating_add(1)..=latest {
-            for (asset, median) in medians(&view.chain.block_results(height).await?, view.address("oracle")?)
+            for (asset, median) in
+                medians(&tick.chain().block_results(height).await?, tick.contract("oracle")?)
             {
                 let is_stable =
                     assets.iter().any(|entry| entry.asset == asset && entry.level == Level::Stable);
-                let name = view.symbol(&asset);
+                let name = tick.symbol(&asset);
                 let spike = self.medians.entry(asset).or_default().see(median.price, median.time, is_stable);
                 alerts.extend(spike.map(|Spike { before, peak, after }| {
                     let text = format!(
@@ -63,14 +64,13 @@ impl Reports {
     }
 
     /// Begins with the current medians, because the very next report can be false.
-    async fn start(&mut self, view: View<'_>) -> Result<()> {
-        for entry in feed::sources(view).await?.sources {
-            let query = oracle::QueryMsg::Feeds { asset: entry.asset.clone().into() };
-            if let Some(median) = view.ask::<FeedsResponse>("oracle", &query).await?.last_median {
+    async fn start(&mut self, tick: Tick<'_>) -> Result<()> {
+        for entry in feed::sources(tick).await?.sources {
+            if let Some(median) = tick.oracle().feeds(entry.asset.clone().into()).await?.last_median {
                 self.medians.entry(entry.asset).or_default().see(median.price, median.time, false);
             }
         }
-        self.height = Some(view.chain.status().await?.height);
+        self.height = Some(tick.chain().status().await?.height);
         Ok(())
     }
 }

@@ -2,17 +2,17 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::Result;
-use mars_client::contracts::queue::{Standstill, Waiting};
 use mars_client::io::moment::utc;
 use mars_client::network::amount::decimal_text;
+use mars_client::protocol::queue::{Standstill, Waiting};
 use mars_types::treasury::{
-    CapTerm, EpochResponse, QueryMsg, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, SolvencyResponse,
+    CapTerm, EpochResponse, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, SolvencyResponse,
 };
 
 use crate::alerts::Alert;
 use crate::gauges;
-use crate::jobs::View;
 use crate::metrics::Metrics;
+use crate::tick::Tick;
 
 /// In basis points.
 const FULL_COVERAGE: Uint128 = Uint128::new(10_000);
@@ -21,8 +21,8 @@ const STEPS: [u128; 4] = [90, 95, 98, 99];
 /// A limit counts as used up with this share left, because the daily limit refills every second.
 const MIN_ROOM: Decimal = Decimal::percent(5);
 
-pub async fn coverage(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-    let solvency: SolvencyResponse = view.ask("treasury", &QueryMsg::Solvency {}).await?;
+pub async fn coverage(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+    let solvency = tick.treasury().solvency().await?;
     // Holdings without a price count as 0 there, and have their own alert.
     let coverage = solvency.coverage.filter(|_| solvency.unpriced.is_empty());
     metrics.set_or_remove(gauges::COVERAGE, &[], coverage.map(|bps| decimal_text(bps, 4)));
@@ -38,14 +38,14 @@ pub async fn coverage(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
 }
 
 /// The holdings that keep [`coverage`] from being checked.
-pub async fn unpriced(view: View<'_>) -> Result<Vec<Alert>> {
-    let SolvencyResponse { unpriced, .. } = view.ask("treasury", &QueryMsg::Solvency {}).await?;
+pub async fn unpriced(tick: Tick<'_>) -> Result<Vec<Alert>> {
+    let SolvencyResponse { unpriced, .. } = tick.treasury().solvency().await?;
     let text = "the oracle has no price for this part of the backing, so the coverage of USDM is unknown";
-    Ok(unpriced.iter().map(|asset| Alert::new("unpriced", view.symbol(asset), text)).collect())
+    Ok(unpriced.iter().map(|asset| Alert::new("unpriced", tick.symbol(asset), text)).collect())
 }
 
-pub async fn recovery(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-    let RecoveryResponse { running, clocks, .. } = view.ask("treasury", &QueryMsg::Recovery {}).await?;
+pub async fn recovery(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+    let RecoveryResponse { running, clocks, .. } = tick.treasury().recovery().await?;
     let timers = [
         (RecoveryCause::Shortage, clocks.shortage),
         (RecoveryCause::Depeg, clocks.depeg),
@@ -74,10 +74,10 @@ pub async fn recovery(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
 }
 
 /// A trader who lowers XMS slowly never trips the guard, but has to redeem a lot to gain from it.
-pub async fn redemptions(view: View<'_>) -> Result<Vec<Alert>> {
-    let EpochResponse { day_budget, .. } = view.ask("treasury", &QueryMsg::Epoch {}).await?;
+pub async fn redemptions(tick: Tick<'_>) -> Result<Vec<Alert>> {
+    let EpochResponse { day_budget, .. } = tick.treasury().epoch().await?;
     let reserve =
-        mars_client::contracts::older::reserve_limits(view.chain, view.address("treasury")?).await?;
+        mars_client::protocol::older::reserve_limits(tick.chain(), tick.contract("treasury")?).await?;
     // The daily budget leaves this limit out while XMS has no price, as when a thief has paused its pool.
     let per_day = reserve.and_then(|response| response.limits).map(|limits| (limits.per_day, "XMS"));
     let alert = [(day_budget, "USDM")].into_iter().chain(per_day).find_map(|(bucket, symbol)| {
@@ -90,14 +90,14 @@ pub async fn redemptions(view: View<'_>) -> Result<Vec<Alert>> {
     Ok(alert.into_iter().collect())
 }
 
-pub async fn queue(view: View<'_>, standstill: &mut Standstill) -> Result<Vec<Alert>> {
-    let waiting = Waiting::query(view.chain, view.address("treasury")?).await?;
-    let neglect = standstill.observe(waiting.as_ref(), view.now);
+pub async fn queue(tick: Tick<'_>, standstill: &mut Standstill) -> Result<Vec<Alert>> {
+    let waiting = Waiting::query(tick.chain(), tick.contract("treasury")?).await?;
+    let neglect = standstill.observe(waiting.as_ref(), tick.now);
     Ok(neglect.map(|text| Alert::new("queue", "treasury", text)).into_iter().collect())
 }
 
-pub async fn mint_limits(view: View<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-    let epoch: EpochResponse = view.ask("treasury", &QueryMsg::Epoch {}).await?;
+pub async fn mint_limits(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
+    let epoch = tick.treasury().epoch().await?;
     let mut limits = vec![("daily limit", epoch.mint_limit.level, epoch.mint_limit.capacity)];
     if epoch.binding != CapTerm::NoPrice {
         limits.push(("supply cap", epoch.room, epoch.cap_user));

@@ -1,21 +1,19 @@
 //! What waits for an account in the launch contracts, the reward contracts and the bridges.
 
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
-use mars_client::contracts::list::{self, PAGE};
-use mars_client::network::names::{AIRDROP, BRIDGE, GATEWAY, GENESIS, INCENTIVES, MEMBERSHIP, SALE};
+use mars_client::network::names::{BRIDGE, GENESIS, MEMBERSHIP, SALE};
+use mars_client::protocol::list::PAGE;
 use mars_client::trade::token;
 use mars_types::bridge::{self, OwedEntry, OwedResponse};
 use mars_types::fixed_income::DAY;
-use mars_types::gateway::{self, OutboxResponse};
-use mars_types::incentives::{self, DaysResponse, HarvestReceipt, MAX_DAYS};
-use mars_types::membership::{self, RewardResponse};
+use mars_types::gateway::OutboxResponse;
+use mars_types::incentives::{DaysResponse, MAX_DAYS};
 use mars_types::raise::DepositResponse;
 use mars_types::{Asset, AssetAmount, RefusalCode, Simulation};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::raise::terms::{genesis_terms, sale_terms};
 use crate::failure::Failure;
 
@@ -59,16 +57,16 @@ pub struct Membership {
 }
 
 /// Leaves out a deposit whose payout has been claimed.
-pub async fn raises(context: &Context, chain: &Chain, account: &str) -> Result<Vec<Raise>, Failure> {
+pub async fn raises(context: &Context, account: &str) -> Result<Vec<Raise>, Failure> {
     let mut raises = vec![];
     for contract in [GENESIS, SALE].into_iter().filter(|contract| is_deployed(context, contract)) {
         let DepositResponse { amount: deposit, .. } =
-            ask(context, chain, contract, &json!({"account": {"address": account}})).await?;
+            context.ask(contract, &json!({"account": {"address": account}})).await?;
         if deposit.is_zero() {
             continue;
         }
         let claim: Simulation<Payout> =
-            ask(context, chain, contract, &json!({"simulate_claim": {"address": account}})).await?;
+            context.ask(contract, &json!({"simulate_claim": {"address": account}})).await?;
         let claimable = match claim.result() {
             Ok(payout) => Some(payout),
             Err(refusal) if refusal.code == RefusalCode::WrongStatus => None,
@@ -76,8 +74,8 @@ pub async fn raises(context: &Context, chain: &Chain, account: &str) -> Result<V
             Err(refusal) => return Err(Failure::would_refuse(refusal)),
         };
         let asset = match contract {
-            GENESIS => genesis_terms(context, chain).await?.asset,
-            _ => sale_terms(context, chain).await?.asset,
+            GENESIS => genesis_terms(context).await?.asset,
+            _ => sale_terms(context).await?.asset,
         };
         raises.push(Raise { contract, asset, deposit, claimable });
     }
@@ -87,41 +85,38 @@ pub async fn raises(context: &Context, chain: &Chain, account: &str) -> Result<V
 /// Covers today, and the days that `tx incentives claim-trades` claims by default.
 pub async fn trading_rewards(
     context: &Context,
-    chain: &Chain,
     account: &str,
     now: u64,
 ) -> Result<Vec<TradingReward>, Failure> {
     let (today, mut rewards) = (u32::try_from(now / DAY).unwrap_or(u32::MAX), vec![]);
     for days in [vec![today], (0..today).rev().take(MAX_DAYS).collect()] {
-        let query = incentives::QueryMsg::Days { days, account: Some(account.into()) };
-        let DaysResponse { days } = ask(context, chain, INCENTIVES, &query).await?;
+        let DaysResponse { days } = context.incentives().days(days, Some(account.into())).await?;
         for day in days.into_iter().filter(|it| !it.claimed && !it.own_fees.is_zero()).map(|it| it.day) {
             // Day by day, because one that pays nothing would fail a claim of all.
-            let query =
-                incentives::QueryMsg::SimulateClaimTrades { address: account.into(), days: vec![day] };
-            let claim: Simulation<HarvestReceipt> = ask(context, chain, INCENTIVES, &query).await?;
+            let claim = context.incentives().simulate_claim_trades(account.into(), vec![day]).await?;
             rewards.push(TradingReward { day, xms: claim.receipt.map(|receipt| receipt.amount) });
         }
     }
     Ok(rewards)
 }
 
-pub async fn memberships(
-    context: &Context,
-    chain: &Chain,
-    account: &str,
-) -> Result<Vec<Membership>, Failure> {
-    let contract = &context.network()?.contract(MEMBERSHIP)?.address;
-    let tokens = list::tokens(chain, contract, Some(account)).await?;
+pub async fn memberships(context: &Context, account: &str) -> Result<Vec<Membership>, Failure> {
+    let contract = context.contract(MEMBERSHIP)?;
+    let tokens = context.membership().tokens_of(Some(account)).await?;
     // Each reward takes a request.
     let has_rewards = !tokens.is_empty()
-        && list::drops(chain, contract).await?.iter().filter_map(|it| it.reward).any(|it| !it.left.is_zero());
+        && context
+            .membership()
+            .all_drops()
+            .await?
+            .iter()
+            .filter_map(|it| it.reward)
+            .any(|it| !it.left.is_zero());
     let mut memberships = vec![];
     for token_id in tokens {
         let mut reward = Uint128::zero();
         if has_rewards {
-            let query = membership::QueryMsg::Reward { token_id: token_id.clone() };
-            reward = ask::<RewardResponse>(context, chain, MEMBERSHIP, &query).await?.waiting;
+            reward = context.membership().reward(token_id.clone()).await?.waiting;
         }
         memberships.push(Membership { token_id, reward });
     }
@@ -129,10 +124,9 @@ pub async fn memberships(
 }
 
 /// The refunds in the account's outbox.
-pub async fn outbox(context: &Context, chain: &Chain, account: &str) -> Result<Vec<AssetAmount>, Failure> {
-    let OutboxResponse { address, .. } =
-        ask(context, chain, GATEWAY, &gateway::QueryMsg::Outbox { owner: account.into() }).await?;
-    let coins = context.coins_of(chain, address.as_str()).await?.into_iter().map(|coin| {
+pub async fn outbox(context: &Context, account: &str) -> Result<Vec<AssetAmount>, Failure> {
+    let OutboxResponse { address, .. } = context.gateway().outbox(account.into()).await?;
+    let coins = context.coins_of(context.chain(), address.as_str()).await?.into_iter().map(|coin| {
         Ok(AssetAmount {
             amount: coin.amount.parse().map_err(Failure::internal)?,
             asset: Asset::Native(coin.denom),
@@ -141,21 +135,17 @@ pub async fn outbox(context: &Context, chain: &Chain, account: &str) -> Result<V
     coins.collect()
 }
 
-pub async fn bridge_refunds(
-    context: &Context,
-    chain: &Chain,
-    account: &str,
-) -> Result<Vec<AssetAmount>, Failure> {
-    let (network, mut refunds) = (context.network()?, vec![]);
+pub async fn bridge_refunds(context: &Context, account: &str) -> Result<Vec<AssetAmount>, Failure> {
+    let (network, mut refunds) = (context.network_file()?, vec![]);
     for name in ["usdm", "xms"] {
-        let address = &network.contract(name)?.address;
+        let address = context.contract(name)?;
         let after = |last: Option<&OwedEntry>| bridge::QueryMsg::Owed {
-            token: address.clone(),
+            token: address.into(),
             start_after: last.map(|last| last.owner.to_string()),
             limit: PAGE,
         };
         let owed =
-            chain.list(&network.contract(BRIDGE)?.address, after, |page: OwedResponse| page.owed).await?;
+            context.chain().list(context.contract(BRIDGE)?, after, |page: OwedResponse| page.owed).await?;
         if let Some(own) = owed.iter().find(|entry| entry.owner.as_str() == account) {
             refunds.push(AssetAmount { asset: token(network, name)?, amount: own.amount });
         }
@@ -164,12 +154,12 @@ pub async fn bridge_refunds(
 }
 
 /// The labels of the campaigns that have not ended. Only their lists, which are not on the chain, say who can claim.
-pub async fn open_airdrops(context: &Context, chain: &Chain, now: u64) -> Result<Vec<String>, Failure> {
-    let campaigns = list::campaigns(chain, &context.network()?.contract(AIRDROP)?.address).await?;
+pub async fn open_airdrops(context: &Context, now: u64) -> Result<Vec<String>, Failure> {
+    let campaigns = context.airdrop().all_campaigns().await?;
     Ok(campaigns.into_iter().filter(|it| now < it.end && !it.left.is_zero()).map(|it| it.label).collect())
 }
 
 /// A network need not have every contract, or any.
 pub fn is_deployed(context: &Context, contract: &str) -> bool {
-    context.network().is_ok_and(|network| network.contract(contract).is_ok())
+    context.network_file().is_ok_and(|network| network.contract(contract).is_ok())
 }

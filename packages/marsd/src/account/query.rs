@@ -4,33 +4,32 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
-use mars_client::contracts::delegations::{ChainStake, proposal_deposits};
-use mars_client::contracts::list::PAGE;
-use mars_client::contracts::notes::Positions;
-use mars_client::contracts::pools;
 use mars_client::network::names::{
     AIRDROP, BRIDGE, DAO, FIXED_INCOME, GATEWAY, INCENTIVES, MEMBERSHIP, STAKING, SWAP, TREASURY, VESTING,
 };
+use mars_client::protocol::delegations::{ChainStake, proposal_deposits};
+use mars_client::protocol::list::PAGE;
+use mars_client::protocol::loans::Positions;
+use mars_client::protocol::pools;
 use mars_client::tx::message;
 use mars_format::figures::{count, length};
-use mars_types::governance::{self, Status, VoteResponse};
+use mars_types::governance::{Status, VoteResponse};
 use mars_types::swap::PoolResponse;
 use mars_types::treasury::{self, ClaimEntry, ClaimsResponse};
-use mars_types::{AssetAmount, AssetUnchecked, incentives, staking, vesting};
+use mars_types::{AssetAmount, AssetUnchecked};
 
 use super::claims::{self, is_deployed};
 use super::show::{Account, Liquidity, Token, Vote};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 
 /// Each pool takes a request. With more than this, only the likely ones are checked.
 const FEW_POOLS: u32 = 100;
 
-pub async fn run(context: &Context, chain: &Chain, account: &str, all_pools: bool) -> Outcome {
+pub async fn run(context: &Context, account: &str, all_pools: bool) -> Outcome {
     let address = context.address(account)?;
     // At different blocks, money that moves meanwhile would count twice, or not at all.
-    let found = Box::pin(read(context, &chain.pinned().await?, &address, all_pools)).await?;
+    let found = Box::pin(read(&context.pinned().await?, &address, all_pools)).await?;
     let shown = found.output(context)?;
     match found.unreadable.len() {
         0 => Ok(shown),
@@ -38,43 +37,38 @@ pub async fn run(context: &Context, chain: &Chain, account: &str, all_pools: boo
     }
 }
 
-async fn read(context: &Context, chain: &Chain, account: &str, all_pools: bool) -> Result<Account, Failure> {
-    let (now, address) = (chain.block_time().await?, || account.to_string());
-    let mut coins = context.coins_of(chain, account).await?;
+async fn read(context: &Context, account: &str, all_pools: bool) -> Result<Account, Failure> {
+    let (now, address) = (context.chain().block_time().await?, || account.to_string());
+    let mut coins = context.coins_of(context.chain(), account).await?;
     // The coins of USDM and XMS count with their tokens.
     coins.retain(|coin| context.token_behind(&coin.denom).is_none());
 
     let parts = Parts { context, unreadable: RefCell::default() };
     let (pools, unchecked_pools) =
-        parts.of(SWAP, "liquidity", pools_to_check(context, chain, account, all_pools)).await.unzip();
+        parts.of(SWAP, "liquidity", pools_to_check(context, account, all_pools)).await.unzip();
     let (tokens, liquidity, mining, staking, vesting, claims, votes, positions) = tokio::join!(
-        parts.read("tokens", tokens(context, chain, account, pools.as_deref().unwrap_or_default())),
-        parts.read("liquidity", liquidity(context, chain, account, pools.as_deref().unwrap_or_default())),
+        parts.read("tokens", tokens(context, account, pools.as_deref().unwrap_or_default())),
+        parts.read("liquidity", liquidity(context, account, pools.as_deref().unwrap_or_default())),
         parts.of(INCENTIVES, "staked liquidity", async {
-            let query = incentives::QueryMsg::Staker { address: address() };
-            Ok(ask::<incentives::StakerResponse>(context, chain, INCENTIVES, &query).await?.stakes)
+            Ok(context.incentives().staker(address()).await?.stakes)
         }),
-        parts.of(STAKING, "stake", async {
-            ask(context, chain, STAKING, &staking::QueryMsg::Staker { address: address() }).await.map(Some)
-        }),
-        parts.of(VESTING, "vesting", async {
-            ask(context, chain, VESTING, &vesting::QueryMsg::Account { address: address() }).await.map(Some)
-        }),
-        parts.of(TREASURY, "queued redemptions", queued(context, chain, account)),
-        parts.of(DAO, "votes", votes(context, chain, account)),
+        parts.of(STAKING, "stake", async { Ok(Some(context.staking().staker(address()).await?)) }),
+        parts.of(VESTING, "vesting", async { Ok(Some(context.vesting().account(address()).await?)) }),
+        parts.of(TREASURY, "queued redemptions", queued(context, account)),
+        parts.of(DAO, "votes", votes(context, account)),
         parts.of(FIXED_INCOME, "loans and notes", async {
-            Ok(Positions::query(chain, context.network()?, account, now).await?)
+            Ok(Positions::query(context, account, now).await?)
         }),
     );
     let (raises, trading_rewards, memberships, outbox, bridge_refunds, airdrops, chain_stake, deposits) = tokio::join!(
-        parts.read("genesis and sale", claims::raises(context, chain, account)),
-        parts.of(INCENTIVES, "trading rewards", claims::trading_rewards(context, chain, account, now)),
-        parts.of(MEMBERSHIP, "memberships", claims::memberships(context, chain, account)),
-        parts.of(GATEWAY, "outbox", claims::outbox(context, chain, account)),
-        parts.of(BRIDGE, "bridge refunds", claims::bridge_refunds(context, chain, account)),
-        parts.of(AIRDROP, "airdrops", claims::open_airdrops(context, chain, now)),
-        parts.read("chain stake", async { Ok(ChainStake::query(chain, account).await?) }),
-        parts.read("proposal deposits", async { Ok(proposal_deposits(chain, account).await?) }),
+        parts.read("genesis and sale", claims::raises(context, account)),
+        parts.of(INCENTIVES, "trading rewards", claims::trading_rewards(context, account, now)),
+        parts.of(MEMBERSHIP, "memberships", claims::memberships(context, account)),
+        parts.of(GATEWAY, "outbox", claims::outbox(context, account)),
+        parts.of(BRIDGE, "bridge refunds", claims::bridge_refunds(context, account)),
+        parts.of(AIRDROP, "airdrops", claims::open_airdrops(context, now)),
+        parts.read("chain stake", async { Ok(ChainStake::query(context.chain(), account).await?) }),
+        parts.read("proposal deposits", async { Ok(proposal_deposits(context.chain(), account).await?) }),
     );
     let (loans, lending) = positions.map(|Positions { loans, lending }| (loans, lending)).unzip();
     Ok(Account {
@@ -111,8 +105,9 @@ struct Parts<'a> {
 
 impl Parts<'_> {
     async fn read<T>(&self, name: &'static str, part: impl Future<Output = Result<T, Failure>>) -> Option<T> {
-        let note =
-            |failure: Failure| self.unreadable.borrow_mut().insert(name, failure.text_in(self.context));
+        let note = |failure: Failure| {
+            self.unreadable.borrow_mut().insert(name, failure.text_in(self.context, &self.context.subject))
+        };
         part.await.map_err(note).ok()
     }
 
@@ -127,30 +122,28 @@ impl Parts<'_> {
     }
 }
 
-async fn queued(context: &Context, chain: &Chain, account: &str) -> Result<Vec<ClaimEntry>, Failure> {
+async fn queued(context: &Context, account: &str) -> Result<Vec<ClaimEntry>, Failure> {
     let after = |last: Option<&ClaimEntry>| treasury::QueryMsg::Claims {
         owner: Some(account.into()),
         start_after: last.map(|claim| claim.id),
         limit: PAGE,
     };
-    let contract = &context.network()?.contract(TREASURY)?.address;
-    Ok(chain.list(contract, after, |page: ClaimsResponse| page.claims).await?)
+    let contract = context.contract(TREASURY)?;
+    Ok(context.chain().list(contract, after, |page: ClaimsResponse| page.claims).await?)
 }
 
 /// Also returns the number of the others.
 async fn pools_to_check(
     context: &Context,
-    chain: &Chain,
     account: &str,
     all_pools: bool,
 ) -> Result<(Vec<PoolResponse>, u64), Failure> {
-    let network = context.network()?;
-    let swap = &network.contract(SWAP)?.address;
-    let all = pools::count(chain, swap).await?;
+    let swap = context.contract(SWAP)?;
+    let all = pools::count(context.chain(), swap).await?;
     if all_pools || all <= FEW_POOLS {
-        return Ok((mars_client::contracts::list::pools(chain, swap).await?, 0));
+        return Ok((context.swap().all_pools().await?, 0));
     }
-    let shown = pools::shown(chain, network, Some(account)).await?;
+    let shown = pools::shown(context, Some(account)).await?;
     let others = u64::from(all).saturating_sub(length(shown.len()));
     if others > 0 {
         context.warn(format!(
@@ -164,14 +157,15 @@ async fn pools_to_check(
 /// The account's LP tokens of these pools, with their share of the reserves.
 async fn liquidity(
     context: &Context,
-    chain: &Chain,
     account: &str,
     pools: &[PoolResponse],
 ) -> Result<Vec<Liquidity>, Failure> {
     let mut found = vec![];
     for pool in pools {
-        let lp =
-            context.coins()?.balance(chain, account, &AssetUnchecked::cw20(pool.lp_token.as_str())).await?;
+        let lp = context
+            .coins()
+            .balance(context.chain(), account, &AssetUnchecked::cw20(pool.lp_token.as_str()))
+            .await?;
         if lp.is_zero() {
             continue;
         }
@@ -186,18 +180,13 @@ async fn liquidity(
 }
 
 /// The cw20 tokens of the account, except the LP tokens of these pools.
-async fn tokens(
-    context: &Context,
-    chain: &Chain,
-    account: &str,
-    pools: &[PoolResponse],
-) -> Result<Vec<Token>, Failure> {
+async fn tokens(context: &Context, account: &str, pools: &[PoolResponse]) -> Result<Vec<Token>, Failure> {
     let mut tokens = Vec::new();
     for asset in context.assets() {
         if let Some(contract) = asset.cw20_address()
             && pools.iter().all(|pool| pool.lp_token.as_str() != contract)
         {
-            let balance = context.coins()?.balance(chain, account, &asset.into()).await?;
+            let balance = context.coins().balance(context.chain(), account, &asset.into()).await?;
             if !balance.is_zero() {
                 tokens.push(Token { contract: contract.into(), symbol: asset.symbol.clone(), balance });
             }
@@ -207,13 +196,12 @@ async fn tokens(
 }
 
 /// The account's votes on active proposals, including those on which it can still vote.
-async fn votes(context: &Context, chain: &Chain, account: &str) -> Result<Vec<Vote>, Failure> {
-    let dao = &context.network()?.contract(DAO)?.address;
-    let proposals = mars_client::contracts::list::proposals(chain, dao, 1..u64::MAX, usize::MAX).await?;
+async fn votes(context: &Context, account: &str) -> Result<Vec<Vote>, Failure> {
+    let dao = context.contract(DAO)?;
+    let proposals = context.governance().newest(1..u64::MAX, usize::MAX).await?;
     let mut votes = Vec::new();
     for entry in proposals.into_iter().filter(|entry| entry.status == Status::Active) {
-        let query = governance::QueryMsg::Vote { proposal: entry.proposal, voter: account.into() };
-        let VoteResponse { vote, .. } = ask(context, chain, DAO, &query).await?;
+        let VoteResponse { vote, .. } = context.governance().vote(entry.proposal, account.into()).await?;
         let choice = vote.map(|vote| vote.choice);
         votes.push(Vote { proposal: entry.proposal, title: entry.title, ends: entry.ends, choice });
     }

@@ -3,11 +3,10 @@
 use std::collections::BTreeMap;
 
 use cosmwasm_std::{Coin, Uint128};
-use mars_client::contracts::delegations::{ChainStake, ProposalDeposit};
-use mars_client::contracts::notes::{Lending, OwnLoan};
 use mars_client::io::json::json_of;
+use mars_client::protocol::delegations::{ChainStake, ProposalDeposit};
+use mars_client::protocol::loans::{Lending, OwnLoan};
 use mars_format::figures::{day, decimal, lp_text, utc};
-use mars_inspect::view::token;
 use mars_types::fixed_income::DAY;
 use mars_types::governance::Choice;
 use mars_types::incentives::{MAX_DAYS, StakeResponse};
@@ -123,11 +122,11 @@ impl Rows<'_> {
     }
 
     fn usdm(&self, value: Uint128) -> Result<String, Failure> {
-        Ok(token(self.context, "usdm", value)?)
+        Ok(self.context.show_token("usdm", value)?)
     }
 
     fn xms(&self, value: Uint128) -> Result<String, Failure> {
-        Ok(token(self.context, "xms", value)?)
+        Ok(self.context.show_token("xms", value)?)
     }
 
     fn coin(&self, coin: &Coin) -> String {

@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use cosmwasm_std::Int512;
-use mars_client::chain::Chain;
 use mars_client::io::json::json_of;
 use mars_client::io::text;
 use mars_client::statement::account::{self, Progress, Request, Row, signed_text};
@@ -49,7 +48,7 @@ pub struct Statement {
 }
 
 impl Statement {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         let Self { account, period, time_zone, assets, csv, excel, genesis } = self;
         let is_json = context.globals.output == OutputFormat::Json;
         if is_json && (csv || excel) {
@@ -62,7 +61,7 @@ impl Statement {
             assets: assets.iter().map(|name| context.asset_id(name)).collect::<Result<_, _>>()?,
             genesis: genesis.map(|file| text::read("genesis file", &file)).transpose()?.map(Vec::from),
         };
-        context.checked_status(chain).await?;
+        context.checked_status().await?;
         let shown_at = Cell::new(Instant::now());
         let progress = |progress| {
             if shown_at.get().elapsed() >= PROGRESS_INTERVAL {
@@ -70,7 +69,7 @@ impl Statement {
                 report(context, progress);
             }
         };
-        let found = account::Statement::read(chain, context.network()?, &request, &progress).await?;
+        let found = account::Statement::read(context, &request, &progress).await?;
         if period.is_some() && found.status == Status::Open {
             context.warn(format!(
                 "this statement can still grow: the period is not over at block {}",

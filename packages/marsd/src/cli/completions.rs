@@ -80,7 +80,7 @@ fn keys() -> Vec<CompletionCandidate> {
 
 fn contracts() -> Vec<CompletionCandidate> {
     let context = context();
-    let network = context.as_ref().and_then(|context| context.network().ok());
+    let network = context.as_ref().and_then(|context| context.network_file().ok());
     let names = network.into_iter().flat_map(|network| network.mars.contracts.keys());
     names.map(CompletionCandidate::new).collect()
 }

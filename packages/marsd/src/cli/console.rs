@@ -3,9 +3,8 @@
 use std::path::PathBuf;
 
 use clap::{CommandFactory, FromArgMatches};
-use mars_client::Error;
+use mars_client::{Error, Mars};
 use mars_devnet::demo::{Console, Printed};
-use mars_inspect::NetworkView;
 
 use crate::cli::{Cli, Command};
 use crate::context::{Context, Globals};
@@ -18,7 +17,7 @@ pub struct InProcess {
 }
 
 impl Console for InProcess {
-    fn view(&self) -> &NetworkView {
+    fn mars(&self) -> &Mars {
         &self.context
     }
 

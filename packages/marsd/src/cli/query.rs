@@ -139,48 +139,46 @@ impl Noun {
 
 impl Query {
     pub async fn run(self, context: &Context) -> Outcome {
-        let chain = context.chain()?.at(self.height);
+        let context = &context.on(context.chain().clone().at(self.height));
         if let Some(contract) = self.noun.contract() {
             context.subject.calls(contract);
         }
         match self.noun {
-            Noun::Account { account, all_pools } => {
-                account::query::run(context, &chain, &account, all_pools).await
-            }
-            Noun::Statement(statement) => statement.run(context, &chain).await,
+            Noun::Account { account, all_pools } => account::query::run(context, &account, all_pools).await,
+            Noun::Statement(statement) => statement.run(context).await,
             Noun::Contracts => contracts(context),
-            Noun::Bank(bank) => bank.run(context, &chain).await,
-            Noun::Auth(auth) => auth.run(context, &chain).await,
-            Noun::Tx(tx) => tx.run(context, &chain).await,
-            Noun::Txs(txs) => txs.run(&chain).await,
-            Noun::Block(block) => block.run(&chain, self.height).await,
-            Noun::Wasm(wasm) => wasm.run(context, &chain).await,
-            Noun::Token(token) => token.run(context, &chain).await,
-            Noun::Oracle(oracle) => oracle.run(context, &chain).await,
-            Noun::Treasury(treasury) => treasury.run(context, &chain).await,
-            Noun::Staking(staking) => staking.run(context, &chain).await,
-            Noun::Collector(collector) => collector.run(context, &chain).await,
-            Noun::Gov(gov) => gov.run(context, &chain).await,
-            Noun::Swap(swap) => swap.run(context, &chain).await,
-            Noun::Vesting(vesting) => vesting.run(context, &chain).await,
-            Noun::Incentives(incentives) => incentives.run(context, &chain).await,
-            Noun::Notes(notes) => notes.run(context, &chain).await,
-            Noun::Membership(membership) => membership.run(context, &chain).await,
-            Noun::Payments(payments) => payments.run(context, &chain).await,
-            Noun::Airdrop(airdrop) => airdrop.run(context, &chain).await,
-            Noun::Genesis(genesis) => genesis.run(context, &chain).await,
-            Noun::Sale(sale) => sale.run(context, &chain).await,
-            Noun::Ibc(ibc) => ibc.run(&chain).await,
-            Noun::Gateway(gateway) => gateway.run(context, &chain).await,
-            Noun::Delegator(delegator) => delegator.run(context, &chain).await,
-            Noun::Hyperlane(hyperlane) => hyperlane.run(context, &chain).await,
-            Noun::Bridge(bridge) => bridge.run(context, &chain).await,
+            Noun::Bank(bank) => bank.run(context).await,
+            Noun::Auth(auth) => auth.run(context).await,
+            Noun::Tx(tx) => tx.run(context).await,
+            Noun::Txs(txs) => txs.run(context.chain()).await,
+            Noun::Block(block) => block.run(context.chain(), self.height).await,
+            Noun::Wasm(wasm) => wasm.run(context).await,
+            Noun::Token(token) => token.run(context).await,
+            Noun::Oracle(oracle) => oracle.run(context).await,
+            Noun::Treasury(treasury) => treasury.run(context).await,
+            Noun::Staking(staking) => staking.run(context).await,
+            Noun::Collector(collector) => collector.run(context).await,
+            Noun::Gov(gov) => gov.run(context).await,
+            Noun::Swap(swap) => swap.run(context).await,
+            Noun::Vesting(vesting) => vesting.run(context).await,
+            Noun::Incentives(incentives) => incentives.run(context).await,
+            Noun::Notes(notes) => notes.run(context).await,
+            Noun::Membership(membership) => membership.run(context).await,
+            Noun::Payments(payments) => payments.run(context).await,
+            Noun::Airdrop(airdrop) => airdrop.run(context).await,
+            Noun::Genesis(genesis) => genesis.run(context).await,
+            Noun::Sale(sale) => sale.run(context).await,
+            Noun::Ibc(ibc) => ibc.run(context.chain()).await,
+            Noun::Gateway(gateway) => gateway.run(context).await,
+            Noun::Delegator(delegator) => delegator.run(context).await,
+            Noun::Hyperlane(hyperlane) => hyperlane.run(context).await,
+            Noun::Bridge(bridge) => bridge.run(context).await,
         }
     }
 }
 
 fn contracts(context: &Context) -> Outcome {
-    let network = context.network()?;
+    let network = context.network_file()?;
     let table = list(&["contract", "address", ">code id"], contract_rows(network));
     Ok(Output::new(json_of(&network.mars.contracts)?, table))
 }

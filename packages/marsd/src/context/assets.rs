@@ -1,12 +1,11 @@
 //! Parses the assets and amounts that the user types.
 
 use cosmwasm_std::Uint128;
-use mars_client::Error;
 use mars_client::chain::Chain;
 use mars_client::network::Asset;
 use mars_client::network::amount::{Amount, AmountError, find_asset};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_inspect::view::parse_id;
+use mars_client::{Error, parse_id};
 use mars_types::AssetUnchecked;
 
 use super::Context;
@@ -21,14 +20,14 @@ impl Context {
             self.warn(format!(
                 "unlisted coins may be left out; marsd query bank balances {address} shows all"
             ));
-            self.assets().iter().filter_map(|asset| self.coins().ok()?.denom(&asset.into())).collect()
+            self.assets().iter().filter_map(|asset| self.coins().denom(&asset.into())).collect()
         };
         Ok(chain.balances_including(address, listed).await?)
     }
 
     /// Like `resolve`, for what the user has typed.
     fn typed<T>(&self, parse: impl Fn(&[Asset]) -> Result<T, AmountError>) -> Result<T> {
-        self.network()?;
+        self.network_file()?;
         self.resolve(parse).map_err(|error| match (&error, self.listing_error()) {
             (AmountError::Unknown { unit, suggestion: None }, Some(reason)) => Failure::usage(format!(
                 "asset {unit:?} is not in the network file, and the chain's assets cannot be read: {reason}"
@@ -78,7 +77,7 @@ impl Context {
     pub fn denom(&self, name: &str) -> Result<String> {
         match self.resolve(|assets| find_asset(name, assets).cloned()) {
             Ok(asset) if asset.cw20_address().is_none() => Ok(asset.base),
-            Ok(token) => self.coins()?.denom(&(&token).into()).ok_or_else(|| {
+            Ok(token) => self.coins().denom(&(&token).into()).ok_or_else(|| {
                 Failure::usage(format!(
                     "{name} is a cw20 token, not a coin of the bank module; see marsd query token"
                 ))
@@ -100,12 +99,11 @@ pub fn token_of(context: &Context, name: &str) -> Result<(Asset, String)> {
 
 /// The contract name and the address of a token that the bridge accepts.
 pub fn bridged(context: &Context, token: &str) -> Result<(&'static str, String)> {
-    let network = context.network()?;
     let asset = context.asset(token)?;
     for name in ["usdm", "xms"] {
-        let address = &network.contract(name)?.address;
+        let address = context.contract(name)?;
         if asset.cw20_address() == Some(address) {
-            return Ok((name, address.clone()));
+            return Ok((name, address.into()));
         }
     }
     Err(Failure::usage(format!("the bridge does not accept {token}, only USDM and XMS")))
@@ -114,7 +112,7 @@ pub fn bridged(context: &Context, token: &str) -> Result<(&'static str, String)>
 /// Parses an amount, which must be of the given token of the protocol.
 pub fn of_token(context: &Context, text: &str, contract: &str) -> Result<Amount> {
     let amount = context.amount(text)?;
-    let address = &context.network()?.contract(contract)?.address;
+    let address = context.contract(contract)?;
     if amount.asset.cw20_address() != Some(address) {
         let expected = contract.to_uppercase();
         return Err(Error::Usage(format!("{text} is {}, expected {expected}", amount.asset.symbol)).into());

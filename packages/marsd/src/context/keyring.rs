@@ -14,7 +14,7 @@ impl Context {
     }
 
     fn default_backend(&self) -> Result<Backend> {
-        let Ok(network) = self.network() else { return Ok(Backend::File) };
+        let Ok(network) = self.network_file() else { return Ok(Backend::File) };
         let Some(name) = &network.mars.keyring_backend else { return Ok(Backend::File) };
         match name.parse().map_err(Failure::config)? {
             // Switching to the other keyring instead would hide the user's keys.

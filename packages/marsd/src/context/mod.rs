@@ -9,18 +9,16 @@ use std::collections::VecDeque;
 use std::io::{self, IsTerminal, Write};
 use std::ops::Deref;
 use std::path::PathBuf;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
-use mars_client::AccountId;
 use mars_client::chain::Chain;
 use mars_client::keyring::{Backend, Key, KeyInfo, Keyring, KeyringError};
 use mars_client::network::Network;
 use mars_client::tx::Signer;
+use mars_client::{AccountId, Mars};
 use mars_format::escape::escape_control;
-use mars_inspect::NetworkView;
+use mars_format::subject::Subject;
 use rand::Rng;
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 
 use crate::failure::Failure;
 use crate::output::{OutputFormat, Style, say, say_json};
@@ -41,22 +39,24 @@ const BIP39_PASSPHRASE: &str = "MARSD_BIP39_PASSPHRASE";
 
 const EXPORT_PASSPHRASE: &str = "MARSD_EXPORT_PASSPHRASE";
 
+#[derive(Clone)]
 pub struct Context {
     home: PathBuf,
-    view: NetworkView,
+    mars: Mars,
+    pub subject: Arc<Subject>,
     /// Messages that `--quiet` or JSON output has suppressed. They are shown if the user is asked to confirm.
-    withheld: Mutex<VecDeque<String>>,
+    withheld: Arc<Mutex<VecDeque<String>>>,
     /// Whether warnings and notes are left out too.
     is_muted: bool,
     pub globals: Globals,
 }
 
-/// A context serves wherever a library asks for a view.
+/// A context serves wherever a library asks for a handle.
 impl Deref for Context {
-    type Target = NetworkView;
+    type Target = Mars;
 
-    fn deref(&self) -> &NetworkView {
-        &self.view
+    fn deref(&self) -> &Mars {
+        &self.mars
     }
 }
 
@@ -82,10 +82,18 @@ impl Context {
         let is_explicit = globals.network.is_some();
         let network =
             if is_explicit || network_path.exists() { Some(Network::load(&network_path)?) } else { None };
-        let view = NetworkView::new(network, network_path)
-            .with_node(globals.node.clone())
-            .with_chain_id(globals.chain_id.clone());
-        Ok(Self { home, view, withheld: Mutex::default(), is_muted: false, globals })
+        let mars = Mars::open(network_path, network, globals.node.as_deref(), globals.chain_id.clone())?;
+        Ok(Self { home, mars, subject: Arc::default(), withheld: Arc::default(), is_muted: false, globals })
+    }
+
+    /// The same command, with another connection to the chain.
+    pub fn on(&self, chain: Chain) -> Self {
+        Self { mars: self.mars.on(chain), ..self.clone() }
+    }
+
+    /// The same command, with all queries at one block.
+    pub async fn pinned(&self) -> Result<Self> {
+        Ok(self.on(self.chain().pinned().await?))
     }
 
     /// A context that prints nothing, for commands that the user has not typed.
@@ -100,8 +108,8 @@ impl Context {
     }
 
     /// A signer for this key that takes turns with other processes of marsd.
-    pub fn signer(&self, chain: Chain, chain_id: &str, key: &KeyInfo) -> Result<Signer> {
-        let signer = Signer::new(chain, chain_id, self.prefix(), self.open(key)?)?;
+    pub fn signer(&self, chain_id: &str, key: &KeyInfo) -> Result<Signer> {
+        let signer = Signer::new(self.chain().clone(), chain_id, self.prefix(), self.open(key)?)?;
         let lock = self.lock(chain_id, signer.address());
         // On another machine, or through a node that lags, a repeated command would otherwise sign the same bytes,
         // and take the first payment for its own.
@@ -177,7 +185,7 @@ impl Context {
                 self.prefix()
             ))),
             Err(_) => {
-                let contract = self.network().ok().and_then(|network| network.mars.contracts.get(who));
+                let contract = self.network_file().ok().and_then(|network| network.mars.contracts.get(who));
                 let keyring = match (self.keyring(), contract) {
                     (Err(_), Some(contract)) => return Ok(contract.address.clone()),
                     (keyring, _) => keyring?,
@@ -276,30 +284,21 @@ fn ask_hidden(question: &str) -> Result<String> {
         .map_err(|e| Failure::config(format!("the terminal cannot be read: {e}")))
 }
 
-/// Queries a contract of the protocol by its name in the network file.
-pub async fn ask<T: DeserializeOwned>(
-    context: &Context,
-    chain: &Chain,
-    contract: &str,
-    query: &impl Serialize,
-) -> Result<T, Failure> {
-    Ok(mars_inspect::query::ask(context, chain, contract, query).await?)
-}
-
 #[cfg(test)]
 impl Context {
-    /// Has a stored network file, and no node.
+    /// Has a stored network file, and knows only its assets.
     pub fn for_tests() -> Self {
         let network = concat!(env!("CARGO_MANIFEST_DIR"), "/../mars-client/tests/stored/0.1.0/network.json");
         let globals = Globals {
             home: None,
             network: Some(network.into()),
-            node: Some("no node".into()),
+            node: None,
             chain_id: None,
             keyring_backend: None,
             output: OutputFormat::Text,
             quiet: false,
         };
-        Self::new(globals).unwrap()
+        let context = Self::new(globals).unwrap();
+        Self { mars: Mars::new(context.chain().clone(), context.network().clone()), ..context }
     }
 }

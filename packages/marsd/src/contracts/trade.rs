@@ -1,7 +1,6 @@
 //! `marsd tx trade`: the best of the pools and the treasury.
 
 use clap::{Args, ValueEnum};
-use mars_client::chain::Chain;
 use mars_client::io::json::json_of;
 use mars_client::trade::{self, Comparison, Purpose, Quote, SwapQuote, Way};
 use mars_types::{Asset, AssetAmount};
@@ -55,7 +54,7 @@ impl Trade {
         let (pays, wanted) = (context.amount(amount)?, context.asset(&self.asset)?);
         context.subject.pays(&pays.asset);
         let order = self.terms.order(context).await?;
-        let comparison = trade::trade(&context.chain()?, context.network()?, &pays, &wanted).await?;
+        let comparison = trade::ways(context, &pays, &wanted).await?;
         say_ways(context, &comparison, &wanted.symbol);
         let mut limits = self.price.limits(Purpose::Trade);
         limits.way = self.way.map(|way| match way {
@@ -66,7 +65,7 @@ impl Trade {
         });
         // Before the limit applies, because this can be the reason for a refusal.
         if comparison.candidates(limits.way).next().is_some_and(|best| best.offer.way == Way::Redeem) {
-            warn::of_redemption(context, &context.chain()?).await;
+            warn::of_redemption(context).await;
         }
         let quote =
             price::choose(context, &comparison, &limits, &format!("turn {pays} into {}", wanted.symbol))?;
@@ -124,15 +123,8 @@ fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparis
 
 /// For commands that keep to the pools: says when the treasury pays more, or takes a sale that the pools cannot. It never
 /// stops them.
-pub async fn advise(
-    context: &Context,
-    chain: &Chain,
-    pays: &AssetAmount,
-    wanted: &Asset,
-    swap: Option<&SwapQuote>,
-) {
-    let Ok(network) = context.network() else { return };
-    let Ok(Comparison { quotes, .. }) = trade::compare(chain, network, pays, wanted, swap).await else {
+pub async fn advise(context: &Context, pays: &AssetAmount, wanted: &Asset, swap: Option<&SwapQuote>) {
+    let Ok(Comparison { quotes, .. }) = trade::compare(context, pays, wanted, swap).await else {
         return;
     };
     let own = quotes.iter().find(|quote| quote.offer.way == Way::Swap);

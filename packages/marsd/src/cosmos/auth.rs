@@ -1,5 +1,4 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
 use serde_json::json;
 
 use crate::context::Context;
@@ -17,9 +16,9 @@ pub enum Auth {
 }
 
 impl Auth {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         let Self::Account { account } = self;
-        let account = chain.account(&context.address(&account)?).await?;
+        let account = context.chain().account(&context.address(&account)?).await?;
         let json = json!({"account": {"@type": account.kind, "address": account.address,
             "account_number": account.account_number.to_string(), "sequence": account.sequence.to_string()}});
         let rows = [

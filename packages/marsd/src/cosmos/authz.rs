@@ -44,20 +44,20 @@ impl Authz {
                 (authz::revoke(tx.sender(context)?.as_ref(), &context.address(&grantee)?), tx)
             }
         };
-        submit(context, context.chain()?, &tx, Draft::of(vec![message])).await
+        submit(context, &tx, Draft::of(vec![message])).await
     }
 }
 
 impl GrantPause {
     async fn message(&self, context: &Context) -> Result<Any, Failure> {
-        let network = context.network()?;
+        let network = context.network_file()?;
         let pausable = switches::contracts(network);
         if let Some(other) = self.contract.iter().find(|name| !pausable.contains(&name.as_str())) {
             let expected = pausable.join(", ");
             return Err(Failure::usage(format!("{other:?} cannot be paused; expected one of {expected}")));
         }
         let (granter, grantee) = (self.tx.sender(context)?, context.address(&self.grantee)?);
-        let granted = match context.chain()?.granted_contracts(granter.as_ref(), &grantee).await {
+        let granted = match context.chain().granted_contracts(granter.as_ref(), &grantee).await {
             Ok(granted) => granted,
             // An unsigned transaction can be written without a node.
             Err(error @ Error::Unreachable { .. }) if !self.contract.is_empty() => {
@@ -69,10 +69,10 @@ impl GrantPause {
         };
         let (mut contracts, mut dropped) = (vec![], vec![]);
         for name in pausable {
-            let address = &network.contract(name)?.address;
+            let address = context.contract(name)?;
             if self.contract.is_empty() || self.contract.iter().any(|chosen| chosen == name) {
-                contracts.push(address.as_str());
-            } else if granted.contains(address) {
+                contracts.push(address);
+            } else if granted.iter().any(|it| it == address) {
                 dropped.push(name);
             }
         }
@@ -90,7 +90,7 @@ impl GrantPause {
             });
         }
         let expires = match self.expires {
-            Some(moment) => Some(moment.after(context.now().await?)),
+            Some(moment) => Some(context.time(moment).await?),
             None => None,
         };
         Ok(authz::grant_pause(granter.as_ref(), &grantee, &contracts, expires))

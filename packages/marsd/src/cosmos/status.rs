@@ -7,11 +7,10 @@ use crate::output::Output;
 use crate::output::table::fields;
 
 pub async fn run(context: &Context) -> Outcome {
-    let chain = context.chain()?;
-    let status = context.checked_status(&chain).await?;
+    let status = context.checked_status().await?;
     let json = serde_json::to_value(&status).map_err(|e| Error::Internal(e.to_string()))?;
     let rows = [
-        ("node", chain.node().to_string()),
+        ("node", context.chain().node().to_string()),
         ("chain id", status.chain_id),
         ("moniker", status.moniker),
         ("CometBFT", status.version),

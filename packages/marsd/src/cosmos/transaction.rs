@@ -18,11 +18,11 @@ pub struct Transaction {
 }
 
 impl Transaction {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
-        let tx = find(chain, &self.hash, &replacements::versions(context, &self.hash)?).await?;
+    pub async fn run(self, context: &Context) -> Outcome {
+        let tx = find(context.chain(), &self.hash, &replacements::versions(context, &self.hash)?).await?;
         let (messages, note) = contents(&tx.tx);
         // The index outlives the blocks that a node has pruned.
-        let time = chain.time_of(tx.height).await.ok();
+        let time = context.chain().time_of(tx.height).await.ok();
         let mut rows = vec![
             ("txhash", tx.txhash.clone()),
             ("height", tx.height.to_string()),

@@ -46,15 +46,14 @@ impl Broadcast {
         let file = TxFile::load(&self.file)?;
         let bytes = file.signed_bytes()?;
         require_thresholds(&file)?;
-        let chain = context.chain()?;
-        context.checked_status(&chain).await?;
+        context.checked_status().await?;
         let txhash = hash(&bytes);
-        if let Err(failure) = require_success(&chain, &bytes, file.fee().gas_limit).await {
-            require_unexecuted(&chain, &txhash).await?;
+        if let Err(failure) = require_success(context.chain(), &bytes, file.fee().gas_limit).await {
+            require_unexecuted(context.chain(), &txhash).await?;
             context.warn("if this file was sent before, it may still be executed; sign it again only with its sequence");
             return Err(failure);
         }
-        match chain.broadcast(bytes).await {
+        match context.chain().broadcast(bytes).await {
             Ok(()) => report_progress(context, Progress::Broadcast { txhash: txhash.clone() }),
             Err(Error::Unconfirmed { .. }) if !self.no_wait => {}
             Err(error) => return Err(error.into()),
@@ -62,7 +61,7 @@ impl Broadcast {
         if self.no_wait {
             return Ok(accepted(txhash));
         }
-        let tx = chain.wait(&txhash, self.timeout).await?.success()?;
+        let tx = context.chain().wait(&txhash, self.timeout).await?.success()?;
         let created = stored_code(context, &tx).or_else(|| new_contract(context, &tx));
         Ok(with_receipt(context, &tx, created.filter(|_| file.messages.len() == 1)))
     }

@@ -7,11 +7,10 @@ use std::path::PathBuf;
 
 use mars_client::keyring::KeyringError;
 use mars_client::proposal::{DryRun, Simulated};
-use mars_client::{Error, Kind, Refused};
+use mars_client::{Error, Kind, Mars, Refused};
 use mars_format::meaning;
 use mars_format::refusal::{coded_text, error_message, error_text, refusal_message};
 use mars_format::subject::Subject;
-use mars_inspect::{InspectError, NetworkView};
 use mars_types::{Contract, Refusal};
 use serde_json::{Value, json};
 
@@ -42,11 +41,7 @@ pub enum Failure {
         message: String,
         hint: String,
     },
-    /// A contract is too old for the command. Nothing happened.
-    Outdated {
-        message: String,
-        refused: Refused,
-    },
+
     /// The user did not confirm.
     Declined,
     /// A check did not find what it looked for. Its result still goes to standard output.
@@ -64,15 +59,6 @@ pub enum Failure {
 impl From<Error> for Failure {
     fn from(error: Error) -> Self {
         Self::Client(Box::new(error))
-    }
-}
-
-impl From<InspectError> for Failure {
-    fn from(error: InspectError) -> Self {
-        match error {
-            InspectError::Client(error) => Self::Client(error),
-            InspectError::Outdated { message, refused } => Self::Outdated { message, refused },
-        }
     }
 }
 
@@ -124,11 +110,7 @@ impl Failure {
                 Kind::Failed => 7,
                 Kind::TimedOut => 8,
             },
-            Self::WouldRefuse { .. }
-            | Self::Proposal(_)
-            | Self::Wasm { .. }
-            | Self::Guarded { .. }
-            | Self::Outdated { .. } => 6,
+            Self::WouldRefuse { .. } | Self::Proposal(_) | Self::Wasm { .. } | Self::Guarded { .. } => 6,
             Self::Missing { .. } => 5,
             Self::Declined => 9,
             Self::Problems { .. } => 10,
@@ -138,11 +120,9 @@ impl Failure {
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Client(error) => error.kind().as_str(),
-            Self::WouldRefuse { .. }
-            | Self::Proposal(_)
-            | Self::Wasm { .. }
-            | Self::Guarded { .. }
-            | Self::Outdated { .. } => Kind::Rejected.as_str(),
+            Self::WouldRefuse { .. } | Self::Proposal(_) | Self::Wasm { .. } | Self::Guarded { .. } => {
+                Kind::Rejected.as_str()
+            }
             Self::Missing { .. } => Kind::NotFound.as_str(),
             Self::Declined => "declined",
             Self::Problems { .. } => "problems",
@@ -155,9 +135,9 @@ impl Failure {
     }
 
     /// Like [`Failure::text`], with assets and amounts as the user writes them.
-    pub fn text_in(&self, view: &NetworkView) -> String {
-        let text = view.with_symbols(&self.text_about(&view.subject));
-        if self.refused().is_some() { view.with_whole_coins(&text) } else { text }
+    pub fn text_in(&self, mars: &Mars, subject: &Subject) -> String {
+        let text = mars.with_symbols(&self.text_about(subject));
+        if self.refused().is_some() { mars.with_whole_coins(&text) } else { text }
     }
 
     fn text_about(&self, subject: &Subject) -> String {
@@ -181,9 +161,7 @@ impl Failure {
                 dry_run.text
             ),
             Self::Wasm { file, error } => format!("the chain would reject {}: {error}", file.display()),
-            Self::Guarded { message, .. }
-            | Self::Outdated { message, .. }
-            | Self::Missing { message, .. } => message.clone(),
+            Self::Guarded { message, .. } | Self::Missing { message, .. } => message.clone(),
             Self::Declined => "declined; nothing was signed".into(),
             Self::Problems { found: 1, .. } => "1 problem found".into(),
             Self::Problems { found, .. } => format!("{found} problems found"),
@@ -194,7 +172,7 @@ impl Failure {
     fn refused(&self) -> Option<&Refused> {
         match self {
             Self::Client(error) => error.refused(),
-            Self::Outdated { refused, .. } => Some(refused),
+
             Self::Proposal(dry_run) => match &dry_run.outcome {
                 Simulated::Fails(refused) => Some(refused),
                 Simulated::Succeeds | Simulated::Unknown => None,
@@ -208,7 +186,7 @@ impl Failure {
         if let Self::WouldRefuse { advice: Some(advice), .. } = self {
             return Some(advice.clone());
         }
-        if let Self::Outdated { .. } = self {
+        if matches!(self, Self::Client(error) if matches!(**error, Error::Outdated { .. })) {
             return Some("this command works once the MarsDAO has upgraded the contract".into());
         }
         if let Some(refused) = self.refused() {
@@ -282,9 +260,10 @@ impl Failure {
     }
 
     /// Prints the error to standard error, but the result of a check to standard output.
-    pub fn print(&self, style: Style, view: Option<&NetworkView>) {
-        let advice = view.and_then(|view| view.subject.advice_on(self.code().0.as_str()?));
-        let hint = advice.or_else(|| self.hint(view.and_then(|view| view.subject.contract())));
+    pub fn print(&self, style: Style, about: Option<(&Mars, &Subject)>) {
+        let subject = about.map(|(_, subject)| subject);
+        let advice = subject.and_then(|subject| subject.advice_on(self.code().0.as_str()?));
+        let hint = advice.or_else(|| self.hint(subject.and_then(Subject::contract)));
         if let Self::Problems { shown, .. } | Self::Missing { shown, .. } = self {
             // The exit code reports it even if nobody reads the output.
             let _ = shown.print(style);
@@ -301,7 +280,7 @@ impl Failure {
                 say_json(&error);
             }
             Style::Text | Style::Brief => {
-                let text = view.map_or_else(|| self.text(), |view| self.text_in(view));
+                let text = about.map_or_else(|| self.text(), |(mars, subject)| self.text_in(mars, subject));
                 say(format_args!("error: {text}"));
                 if let Some(hint) = hint {
                     say(format_args!("hint: {hint}"));

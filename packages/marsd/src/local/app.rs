@@ -25,7 +25,7 @@ pub struct App {
 
 impl App {
     pub async fn run(self, context: &Context) -> Outcome {
-        let chain_id = &context.network()?.chain_id;
+        let chain_id = &context.network_file()?.chain_id;
         let address = SocketAddr::new(self.host, self.port);
         let socket = TcpListener::bind(address).await.map_err(|error| {
             Failure::config(format!("{address}: {error}; choose another one with --port"))

@@ -89,7 +89,7 @@ pub struct Watch {
 
 impl Watch {
     async fn run(self, context: &Context) -> Outcome {
-        let (stop, network) = (signal::stop()?, context.network()?);
+        let (stop, network) = (signal::stop()?, context.network_file()?);
         network.contract("treasury")?;
         let outputs = WatchConfig {
             metrics: self.metrics,
@@ -132,7 +132,7 @@ impl Keeper {
         let path = |file: File| context.file(file.config, FILE);
         let open = |file: File| open(context, &path(file));
         match self {
-            Self::Example => Ok(Output::plain(context.network().map_or(Ok(EXAMPLE.into()), example)?)),
+            Self::Example => Ok(Output::plain(context.network_file().map_or(Ok(EXAMPLE.into()), example)?)),
             Self::Run(jobs) => run(context, jobs).await,
             Self::Watch(watch) => watch.run(context).await,
             Self::Once(jobs) => {
@@ -181,7 +181,7 @@ async fn run(context: &Context, jobs: Jobs) -> Outcome {
 /// Where a process keeps its open alerts. Its `arguments` tell it from others with the same home and chain.
 fn alert_folder(context: &Context, arguments: &[String]) -> Result<PathBuf, Failure> {
     let mut name =
-        hex::encode(checksum(json!([context.network()?.chain_id, arguments]).to_string().as_bytes()));
+        hex::encode(checksum(json!([context.network_file()?.chain_id, arguments]).to_string().as_bytes()));
     name.truncate(16);
     Ok(context.file(None, "open-alerts").join(name))
 }
@@ -196,7 +196,7 @@ fn open(context: &Context, path: &Path) -> Result<Running, Failure> {
 
 /// Opens the keys that the file names, and creates the keeper.
 pub fn with_config(context: &Context, config: Config, log: Box<dyn Fn(&str)>) -> Result<Running, Failure> {
-    let network = context.network()?.clone();
+    let network = context.network_file()?.clone();
     let mut keys = Keys::new();
     for name in config.keys() {
         let key = context.key(name)?;

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::contracts::delegator;
 use mars_client::interchain::hyperlane::registry;
+use mars_client::network::Contract;
 use mars_client::network::names::HYPERLANE;
-use mars_client::network::{self, Contract};
+use mars_client::protocol::delegator;
 use mars_client::{Error, Kind};
 use serde::Serialize;
 use serde_json::json;
@@ -45,18 +45,18 @@ impl Network {
 
 /// Writes the file only after every contract was found, and never changes an address.
 async fn update(context: &Context, dry_run: bool) -> Outcome {
-    let mut network = context.network()?.clone();
-    let chain = context.chain()?;
-    context.checked_status(&chain).await?;
+    let mut network = context.network_file()?.clone();
+    context.checked_status().await?;
     let mut changes = Vec::new();
     for (name, listed) in &mut network.mars.contracts {
-        let after = on_chain(&chain, name, &listed.address).await?;
+        let after = on_chain(context.chain(), name, &listed.address).await?;
         if after != *listed {
             let before = std::mem::replace(listed, after.clone());
             changes.push(Change { name: name.clone(), before, after });
         }
     }
-    let added = add_new_contracts(&chain, &mut network).await?;
+    let added = new_contracts(context).await?;
+    network.mars.contracts.extend(added.clone());
     let is_current = changes.is_empty() && added.is_empty();
     let (path, written) = (context.network_path(), !dry_run && !is_current);
     if written {
@@ -73,23 +73,19 @@ async fn update(context: &Context, dry_run: bool) -> Outcome {
     ))
 }
 
-/// Lists the delegators and the Hyperlane contract that the MarsDAO has added, and returns the new entries.
-async fn add_new_contracts(
-    chain: &Chain,
-    network: &mut network::Network,
-) -> Result<BTreeMap<String, Contract>, Failure> {
-    let mut added = BTreeMap::new();
-    for found in delegator::all(chain, network).await? {
-        if !network.mars.contracts.contains_key(&found.name) {
+/// The delegators and the Hyperlane contract that the MarsDAO has added, and that the network file lacks.
+async fn new_contracts(context: &Context) -> Result<BTreeMap<String, Contract>, Failure> {
+    let (chain, mut added) = (context.chain(), BTreeMap::new());
+    for found in delegator::all(context).await? {
+        if !context.has(&found.name) {
             added.insert(found.name.clone(), on_chain(chain, &found.name, &found.address).await?);
         }
     }
-    if network.contract(HYPERLANE).is_err()
-        && let Some(address) = registry::discover(chain, network).await?
+    if !context.has(HYPERLANE)
+        && let Some(address) = registry::discover(context).await?
     {
         added.insert(HYPERLANE.into(), on_chain(chain, HYPERLANE, &address).await?);
     }
-    network.mars.contracts.extend(added.clone());
     Ok(added)
 }
 

@@ -126,7 +126,7 @@ impl EventReceipt {
 
     /// Formats an attribute that is an amount of a token of the protocol.
     pub fn token(&self, context: &Context, name: &str, contract: &str) -> String {
-        let address = context.network().ok().and_then(|network| network.contract(contract).ok());
+        let address = context.network_file().ok().and_then(|network| network.contract(contract).ok());
         let asset = address.and_then(|contract| {
             context.file_assets().iter().find(|asset| asset.cw20_address() == Some(&contract.address))
         });
@@ -218,8 +218,7 @@ mod tests {
             "{streamed}"
         );
 
-        let token =
-            Addr::unchecked(&Context::for_tests().network().unwrap().contract("usdm").unwrap().address);
+        let token = Addr::unchecked(Context::for_tests().contract("usdm").unwrap());
         let (channel, receiver) = ("channel-0".into(), "other1receiver".into());
         let sent = shown(BridgedOut { sender, channel, receiver, token, amount, timeout: 1_795_650_894 });
         assert!(sent.contains("1,500 USDM") && sent.contains("2026-11-25 23:54:54 UTC"), "{sent}");

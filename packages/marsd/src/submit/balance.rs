@@ -19,13 +19,13 @@ pub struct Funds {
 
 impl Funds {
     pub async fn query(context: &Context, tx: &TxArgs, asset: &AssetUnchecked) -> Result<Self, Failure> {
-        let (coins, chain, sender) = (context.coins()?, context.chain()?, tx.sender(context)?);
-        let balance = coins.balance(&chain, sender.as_ref(), asset).await?;
+        let (coins, sender) = (context.coins(), tx.sender(context)?);
+        let balance = coins.balance(context.chain(), sender.as_ref(), asset).await?;
         let denom = coins.denom(asset);
         let accepted =
-            context.network()?.fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref());
+            context.network_file()?.fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref());
         let fee = match accepted {
-            Some(fee) if chain.balance(sender.as_ref(), &fee.denom).await?.amount != "0" => {
+            Some(fee) if context.chain().balance(sender.as_ref(), &fee.denom).await?.amount != "0" => {
                 fee.gas_price()?.times(TRADE_GAS)?
             }
             _ => Uint128::zero(),

@@ -2,7 +2,6 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::Kind;
-use mars_client::chain::Chain;
 use mars_client::coins::{Affordable, Lookup, Prepared};
 use mars_client::network::{FeeToken, GasPrice};
 use mars_client::proto::cosmos::base::v1beta1::Coin;
@@ -42,23 +41,18 @@ impl Shortage {
 
 impl TxFlags {
     /// The options for the network's first fee coin, unless the flags name another.
-    pub async fn current_options(&self, context: &Context, chain: &Chain) -> Result<TxOptions, Failure> {
+    pub async fn current_options(&self, context: &Context) -> Result<TxOptions, Failure> {
         let mut options = self.options(context)?;
         if let FeeChoice::AtPrice(price) = &mut options.fee {
-            *price = self.current_price(context, chain, price).await?;
+            *price = self.current_price(context, price).await?;
         }
         Ok(options)
     }
 
     /// A price from the network file gives way to the chain's fee market.
-    async fn current_price(
-        &self,
-        context: &Context,
-        chain: &Chain,
-        price: &GasPrice,
-    ) -> Result<GasPrice, Failure> {
+    async fn current_price(&self, context: &Context, price: &GasPrice) -> Result<GasPrice, Failure> {
         match self.listed(context, price)? {
-            Some(token) => Ok(chain.gas_price_in(token).await?),
+            Some(token) => Ok(context.chain().gas_price_in(token).await?),
             None => Ok(price.clone()),
         }
     }
@@ -67,13 +61,17 @@ impl TxFlags {
     pub async fn max_price(
         &self,
         context: &Context,
-        chain: &Chain,
         options: &TxOptions,
     ) -> Result<Option<GasPrice>, Failure> {
         let FeeChoice::AtPrice(price) = &options.fee else { return Ok(None) };
         let Some(token) = self.listed(context, price)? else { return Ok(None) };
         let max = GasPrice { amount: token.gas_price()?.max_bid(), denom: price.denom.clone() };
-        Ok(chain.quoted_gas_price(&price.denom).await?.map(|_| max).filter(|max| max.amount > price.amount))
+        Ok(context
+            .chain()
+            .quoted_gas_price(&price.denom)
+            .await?
+            .map(|_| max)
+            .filter(|max| max.amount > price.amount))
     }
 
     /// The network file's entry for the coin, unless the user has set the price or there is no node to ask.
@@ -81,13 +79,13 @@ impl TxFlags {
         if self.gas_prices.is_some() || self.lookup() == Lookup::Nothing {
             return Ok(None);
         }
-        Ok(context.network()?.fees.fee_tokens.iter().find(|token| token.denom == price.denom))
+        Ok(context.network_file()?.fees.fee_tokens.iter().find(|token| token.denom == price.denom))
     }
 }
 
 pub struct Fees<'a> {
     pub context: &'a Context,
-    pub chain: &'a Chain,
+
     pub flags: &'a TxFlags,
     pub signer: &'a Signer,
     pub tx: &'a Prepared,
@@ -97,7 +95,7 @@ impl Fees<'_> {
     /// Takes the first coin that pays the market's price, or else the listed one, which is enough for the
     /// priority lane or a block with room. If none does, the chain says what is missing.
     pub async fn choose(&self) -> Result<Choice, Failure> {
-        let (given, coins) = (self.flags.options(self.context)?, self.context.coins()?);
+        let (given, coins) = (self.flags.options(self.context)?, self.context.coins());
         let is_offline = self.flags.lookup() == Lookup::Nothing;
         let prices = match &given.fee {
             FeeChoice::Coins(_) if is_offline || self.flags.fee_granter.is_some() => vec![],
@@ -114,7 +112,7 @@ impl Fees<'_> {
         let mut short = None;
         let mut lower = vec![];
         for listed in prices.iter().filter(|_| !is_offline) {
-            let price = &self.flags.current_price(self.context, self.chain, listed).await?;
+            let price = &self.flags.current_price(self.context, listed).await?;
             if listed.amount < price.amount {
                 lower.push(listed);
             }
@@ -179,8 +177,8 @@ impl Fees<'_> {
     async fn affords(&self, denom: &str, fee: Uint128) -> Result<Affordable, Failure> {
         Ok(self
             .context
-            .coins()?
-            .affords(self.chain, self.signer.address().as_ref(), self.tx, denom, fee)
+            .coins()
+            .affords(self.context.chain(), self.signer.address().as_ref(), self.tx, denom, fee)
             .await?)
     }
 

@@ -86,7 +86,7 @@ impl Gift {
         if self.gift || is_offline || !may_be_contract(recipient) || context.name(recipient) != recipient {
             return Ok(());
         }
-        match context.chain()?.contract_info(recipient).await {
+        match context.chain().contract_info(recipient).await {
             Ok(_) => Err(Failure::Guarded {
                 message: format!(
                     "the whole amount may be lost: {recipient} is a contract, and most credit nobody for a plain transfer"

@@ -25,7 +25,7 @@ pub async fn submit_spending(
 ) -> Outcome {
     let Some(asset) = max_of(amount) else {
         let draft = draft(amount).await?;
-        return submit(context, context.chain()?, args, draft).await;
+        return submit(context, args, draft).await;
     };
     let (asset, flags) = (asset.trim(), &args.flags);
     if asset.is_empty() || flags.lookup() == Lookup::Nothing {
@@ -33,32 +33,33 @@ pub async fn submit_spending(
             "max needs an asset, like maxUSDM, and with --generate-only also --gas auto",
         ));
     }
-    let (asset, coins, chain) = (context.asset(asset)?, context.coins()?, context.chain()?);
+    let (asset, coins) = (context.asset(asset)?, context.coins());
     let text = |value: Uint128| match value.is_zero() {
         true => Err(Failure::usage(format!("the sender has no {} to spend", asset.symbol))),
         false => Ok(Amount { value, asset: asset.clone() }.to_string()),
     };
-    let balance = coins.balance(&chain, args.sender(context)?.as_ref(), &(&asset).into()).await?;
+    let balance = coins.balance(context.chain(), args.sender(context)?.as_ref(), &(&asset).into()).await?;
     let whole = draft(&text(balance)?).await?;
-    let signer = &args.estimator(context, &chain, &flags.chain_id(context, &chain).await?)?;
+    let signer = &args.estimator(context, &flags.chain_id(context).await?)?;
     let tx = &coins
         .prepare(signer, args.granter(context)?.as_ref(), whole.messages.clone(), flags.lookup())
         .await?;
-    let choice = Fees { context, chain: &chain, flags, signer, tx }.choose().await?;
+    let choice = Fees { context, flags, signer, tx }.choose().await?;
     let Some(Shortage { fee, spendable }) = choice.shortage else {
-        return submit(context, chain, args, whole).await;
+        return submit(context, args, whole).await;
     };
     warn_of_last_coin(context, &asset.symbol)?;
     // With the fee fixed, nothing is left over.
     let fees = flags.fees.clone().unwrap_or(format!("{} {}", fee.amount, AssetUnchecked::native(&fee.denom)));
     let args = TxArgs { flags: TxFlags { fees: Some(fees), ..flags.clone() }, ..args.clone() };
-    submit(context, chain, &args, draft(&text(spendable)?).await?).await
+    submit(context, &args, draft(&text(spendable)?).await?).await
 }
 
 /// Warns that the only coin that pays the sender's fees is spent, unless the transaction buys another.
 fn warn_of_last_coin(context: &Context, spent: &str) -> Result<(), Failure> {
-    let coins = context.coins()?;
-    let accepted = context.network()?.fees.fee_tokens.iter().filter_map(|token| coins.asset(&token.denom));
+    let coins = context.coins();
+    let accepted =
+        context.network_file()?.fees.fee_tokens.iter().filter_map(|token| coins.asset(&token.denom));
     let symbols: Vec<_> = accepted.map(|coin| coin.symbol.clone()).collect();
     if context.subject.received().is_none_or(|asset| !symbols.contains(&asset.symbol)) {
         context.warn(format!(

@@ -14,7 +14,7 @@ pub mod simulated;
 pub mod terms;
 
 use cosmwasm_std::Uint128;
-use mars_client::chain::{Chain, Included};
+use mars_client::chain::Included;
 use mars_client::coins::Lookup;
 use mars_client::keyring::{Backend, KeyInfo};
 use mars_client::network::amount::Amount;
@@ -49,11 +49,13 @@ impl TxArgs {
     }
 
     /// Simulates as the account that signs, without opening its key.
-    fn estimator(&self, context: &Context, chain: &Chain, chain_id: &str) -> Result<Signer, Failure> {
+    fn estimator(&self, context: &Context, chain_id: &str) -> Result<Signer, Failure> {
         let estimator = match self.key(context)?.filter(|_| !self.flags.generate_only) {
-            Some(key) => Signer::watch_only(chain.clone(), chain_id, context.prefix(), key.public)?,
-            None if self.impersonate => Signer::unsigned(chain.clone(), chain_id, self.signer(context)?),
-            None => Signer::for_address(chain.clone(), chain_id, self.signer(context)?),
+            Some(key) => Signer::watch_only(context.chain().clone(), chain_id, context.prefix(), key.public)?,
+            None if self.impersonate => {
+                Signer::unsigned(context.chain().clone(), chain_id, self.signer(context)?)
+            }
+            None => Signer::for_address(context.chain().clone(), chain_id, self.signer(context)?),
         };
         Ok(estimator.with_fee_granter(self.flags.fee_granter(context)?))
     }
@@ -94,21 +96,20 @@ impl TxFlags {
     pub async fn unsigned(
         &self,
         context: &Context,
-        chain: Chain,
         signer: AccountId,
         messages: &[Any],
     ) -> Result<String, Failure> {
-        let chain_id = self.chain_id(context, &chain).await?;
-        let options = self.current_options(context, &chain).await?;
-        let signer =
-            Signer::for_address(chain, &chain_id, signer).with_fee_granter(self.fee_granter(context)?);
+        let chain_id = self.chain_id(context).await?;
+        let options = self.current_options(context).await?;
+        let signer = Signer::for_address(context.chain().clone(), &chain_id, signer)
+            .with_fee_granter(self.fee_granter(context)?);
         unsigned(&signer, messages, &options).await
     }
 
-    async fn chain_id(&self, context: &Context, chain: &Chain) -> Result<String, Failure> {
+    async fn chain_id(&self, context: &Context) -> Result<String, Failure> {
         Ok(match self.lookup() {
             Lookup::Nothing => context.chain_id().unwrap_or_default().into(),
-            _ => context.checked_status(chain).await?.chain_id,
+            _ => context.checked_status().await?.chain_id,
         })
     }
 
@@ -120,13 +121,13 @@ impl TxFlags {
     pub fn options(&self, context: &Context) -> Result<TxOptions, Failure> {
         let fee = match (&self.fees, &self.gas_prices) {
             (Some(fees), _) => FeeChoice::Coins(coins(context, fees)?),
-            (None, Some(price)) => FeeChoice::AtPrice(match context.coins() {
-                Ok(coins) => coins.chosen_gas_price(price)?,
+            (None, Some(price)) => FeeChoice::AtPrice(match context.network_file() {
+                Ok(_) => context.coins().chosen_gas_price(price)?,
                 Err(_) => price.clone(),
             }),
             (None, None) => {
-                context.coins()?.check_listed_gas_prices()?;
-                let token = context.network()?.fees.fee_tokens.first().ok_or_else(|| {
+                context.coins().check_listed_gas_prices()?;
+                let token = context.network_file()?.fees.fee_tokens.first().ok_or_else(|| {
                     Failure::config("the network file has no fees.fee_tokens; set --gas-prices or --fees")
                 })?;
                 FeeChoice::AtPrice(token.gas_price()?)
@@ -142,8 +143,8 @@ impl TxFlags {
 
 impl Terms {
     pub async fn order<'a>(&self, context: &'a Context) -> Result<Order<'a>, Failure> {
-        let deadline = self.limits.deadline.after(context.now().await?);
-        let mut order = Order::new(context.network()?, self.tx.sender(context)?.as_ref(), deadline);
+        let deadline = context.time(self.limits.deadline).await?;
+        let mut order = Order::new(context.network_file()?, self.tx.sender(context)?.as_ref(), deadline);
         order.recipient = self.recipient(context)?;
         Ok(order)
     }
@@ -172,27 +173,27 @@ impl Draft {
 }
 
 /// Signs and sends a transaction, or only shows it with `--dry-run`, or prints it with `--generate-only`.
-pub async fn submit(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> Outcome {
+pub async fn submit(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
     let messages = draft.messages.clone();
-    match send(context, chain.clone(), args, draft).await {
-        Err(failure) => Err(outdated::explain(context, &chain, &messages, failure).await),
+    match send(context, args, draft).await {
+        Err(failure) => Err(outdated::explain(context, &messages, failure).await),
         sent => sent,
     }
 }
 
-async fn send(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> Outcome {
+async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
     let flags = &args.flags;
     // Mistakes in the flags are reported even without a node.
     flags.options(context)?;
     let fee_granter = flags.fee_granter(context)?;
-    let chain_id = flags.chain_id(context, &chain).await?;
-    let (key, estimator) = (args.key(context)?, args.estimator(context, &chain, &chain_id)?);
+    let chain_id = flags.chain_id(context).await?;
+    let (key, estimator) = (args.key(context)?, args.estimator(context, &chain_id)?);
     let Plan { messages, mut options } =
-        flags.plan(context, &chain, &estimator, args.granter(context)?.as_ref(), draft.messages).await?;
+        flags.plan(context, &estimator, args.granter(context)?.as_ref(), draft.messages).await?;
     if flags.generate_only {
         return generate(context, &unsigned(&estimator, &messages, &options).await?, draft.expected).await;
     }
-    let max_price = flags.max_price(context, &chain, &options).await?.filter(|_| !args.no_wait);
+    let max_price = flags.max_price(context, &options).await?.filter(|_| !args.no_wait);
     let needs_confirmation = key.is_some() && !flags.yes && context.keyring()?.backend() == Backend::File;
     if flags.dry_run || needs_confirmation {
         let estimate = estimator.estimate(&messages, &options).await?;
@@ -219,7 +220,7 @@ async fn send(context: &Context, chain: Chain, args: &TxArgs, draft: Draft) -> O
         let tx = impersonated(context, estimator.address(), sending).await?;
         return Ok(with_receipt(context, &tx, (draft.receipt)(context, &tx)));
     };
-    let signer = context.signer(chain, &chain_id, &key)?.with_fee_granter(fee_granter);
+    let signer = context.signer(&chain_id, &key)?.with_fee_granter(fee_granter);
     if args.no_wait {
         return Ok(accepted(signer.broadcast(&messages, &options, &report).await?));
     }
@@ -267,9 +268,9 @@ pub async fn execute(
     receipt: Receipt,
 ) -> Outcome {
     let sender = args.sender(context)?;
-    let address = &context.network()?.contract(contract)?.address;
+    let address = context.contract(contract)?;
     let messages = vec![message::execute(sender.as_ref(), address, msg, vec![])?];
-    submit(context, context.chain()?, args, Draft { messages, expected: None, receipt }).await
+    submit(context, args, Draft { messages, expected: None, receipt }).await
 }
 
 /// Parses coins of the bank module, separated by commas.
@@ -279,7 +280,7 @@ pub fn coins(context: &Context, text: &str) -> Result<Vec<Coin>, Failure> {
 
 /// An amount as the bank module knows it.
 pub fn coin(context: &Context, amount: &Amount) -> Result<Coin, Failure> {
-    let denom = context.coins()?.denom(&(&amount.asset).into()).ok_or_else(|| {
+    let denom = context.coins().denom(&(&amount.asset).into()).ok_or_else(|| {
         Failure::usage(format!(
             "{amount} is a cw20 token, not a coin of the bank module; see marsd tx token send"
         ))

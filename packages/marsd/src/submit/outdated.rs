@@ -2,13 +2,11 @@
 
 use cosmwasm_std::from_json;
 use cw20::Cw20ExecuteMsg;
-use mars_client::chain::Chain;
-use mars_client::contracts::decode;
 use mars_client::network::Network;
 use mars_client::proto::cosmwasm::wasm::v1::MsgExecuteContract;
+use mars_client::protocol::decode;
 use mars_client::tx::message;
 use mars_client::{Any, Error, Refused};
-use mars_inspect::query::lacks;
 use mars_types::{Contract, RefusalCode};
 use serde_json::Value;
 
@@ -16,27 +14,26 @@ use crate::context::Context;
 use crate::failure::Failure;
 
 /// Replaces the failure of a transaction if a contract is too old for one of its messages.
-pub async fn explain(context: &Context, chain: &Chain, messages: &[Any], failure: Failure) -> Failure {
-    if let (Failure::Client(error), Ok(network)) = (&failure, context.network())
+pub async fn explain(context: &Context, messages: &[Any], failure: Failure) -> Failure {
+    if let (Failure::Client(error), Ok(network)) = (&failure, context.network_file())
         && let Error::Rejected(refused) = error.as_ref()
-        && let Some((name, address, call)) = messages.iter().find_map(|any| too_new(network, any, refused))
+        && let Some((address, call)) = messages.iter().find_map(|any| too_new(network, any, refused))
     {
-        let message = lacks(chain, name, &address, "message", &call).await;
-        return Failure::Outdated { message, refused: refused.clone() };
+        return context.outdated(&address, "message", &call, refused.clone()).await.into();
     }
     failure
 }
 
-/// The contract's name and address, and the call, if only a later release of the contract knows that call.
-fn too_new<'a>(network: &'a Network, any: &Any, refused: &Refused) -> Option<(&'a str, String, Value)> {
+/// The contract's address, and the call, if only a later release of the contract knows that call.
+fn too_new(network: &Network, any: &Any, refused: &Refused) -> Option<(String, Value)> {
     let MsgExecuteContract { contract, msg, .. } = message::unpack(any)?;
     let is_hook = refused.refusal().is_some_and(|refusal| refusal.code == RefusalCode::UnknownHook);
     let (address, msg) = match from_json(&msg) {
         Ok(Cw20ExecuteMsg::Send { contract, msg, .. }) if is_hook => (contract, msg.to_vec()),
         _ => (contract, msg),
     };
-    let (name, _) = network.mars.contracts.iter().find(|(_, listed)| listed.address == address)?;
+    let name = network.name_of(&address)?;
     let decode = if is_hook { decode::hook } else { decode::execute };
     let call = decode(Contract::from_key(name)?, &msg).message.ok()?;
-    (is_hook || refused.does_not_know(&call)).then_some((name.as_str(), address, call))
+    (is_hook || refused.does_not_know(&call)).then_some((address, call))
 }

@@ -20,10 +20,9 @@ pub async fn send_xms(
     receipt: Receipt,
 ) -> Outcome {
     let amount = of_token(context, amount, "xms")?.value;
-    let network = context.network()?;
-    let (xms, contract) = (&network.contract("xms")?.address, &network.contract(contract)?.address);
+    let (xms, contract) = (context.contract("xms")?, context.contract(contract)?);
     let message = send_token(context, tx, xms, contract, amount, hook)?;
-    submit(context, context.chain()?, tx, Draft { messages: vec![message], expected: None, receipt }).await
+    submit(context, tx, Draft { messages: vec![message], expected: None, receipt }).await
 }
 
 /// The message of a payment: `msg` with coins, `hook` with tokens.
@@ -42,7 +41,7 @@ pub async fn pay(
     receipt: Receipt,
 ) -> Outcome {
     let amount = context.amount(amount)?;
-    let contract = &context.network()?.contract(contract)?.address;
+    let contract = context.contract(contract)?;
     let message = match amount.asset.cw20_address() {
         Some(token) => send_token(context, tx, token, contract, amount.value, &told.hook)?,
         None => {
@@ -51,5 +50,5 @@ pub async fn pay(
                 .map_err(Failure::from)?
         }
     };
-    submit(context, context.chain()?, tx, Draft { messages: vec![message], expected: None, receipt }).await
+    submit(context, tx, Draft { messages: vec![message], expected: None, receipt }).await
 }

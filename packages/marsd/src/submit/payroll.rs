@@ -61,7 +61,7 @@ impl PayrollArgs {
         lookup: Lookup,
         (max, holder): (usize, &str),
     ) -> Result<Payroll, Failure> {
-        context.network()?;
+        context.network_file()?;
         let layout = PaymentLayout {
             address_column: self.columns.address_column.clone(),
             amount_column: self.columns.amount_column.clone(),
@@ -84,16 +84,16 @@ impl PayrollArgs {
                 amount: amount.value,
             });
         }
-        let chain = is_online.then(|| context.chain()).transpose()?;
-        Ok(Payroll { table, summary: Summary::of(chain.as_ref(), &payouts).await? })
+        let chain = is_online.then(|| context.chain());
+        Ok(Payroll { table, summary: Summary::of(chain, &payouts).await? })
     }
 }
 
 /// Whether this is USDM or XMS for a payee that keeps them as coins. Tokens could not pay its fees.
 pub async fn arrives_as_coins(context: &Context, payment: &Payment, lookup: Lookup) -> Result<bool, Failure> {
-    let coins = context.coins()?;
+    let coins = context.coins();
     Ok(coins.pair(&(&payment.amount.asset).into()).is_some()
-        && coins.converts_for(&context.chain()?, &payment.account, lookup).await?)
+        && coins.converts_for(context.chain(), &payment.account, lookup).await?)
 }
 
 impl Payroll {
@@ -103,10 +103,10 @@ impl Payroll {
         context: &Context,
         payer: &str,
     ) -> Result<Vec<(AssetUnchecked, String)>, Failure> {
-        let (coins, chain, mut short) = (context.coins()?, context.chain()?, vec![]);
+        let (coins, mut short) = (context.coins(), vec![]);
         for total in &self.table.totals {
             let asset = AssetUnchecked::from(&total.asset);
-            let balance = coins.balance(&chain, payer, &asset).await?;
+            let balance = coins.balance(context.chain(), payer, &asset).await?;
             if balance < total.value {
                 let [total, balance] = [total.value, balance].map(|value| amount_text(value, &total.asset));
                 short.push((

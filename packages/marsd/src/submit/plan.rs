@@ -1,7 +1,6 @@
 //! Turns the messages of a command into those that are signed. Every conversion between tokens and coins is added
 //! here.
 
-use mars_client::chain::Chain;
 use mars_client::coins::Lookup;
 use mars_client::tx::{Signer, TxOptions, authz};
 use mars_client::{AccountId, Any};
@@ -32,21 +31,20 @@ impl TxFlags {
     pub async fn plan(
         &self,
         context: &Context,
-        chain: &Chain,
         signer: &Signer,
         granter: Option<&AccountId>,
         messages: Vec<Any>,
     ) -> Result<Plan, Failure> {
-        let Some(coins) = context.coins().ok().filter(|coins| coins.pairs().next().is_some()) else {
+        let coins = context.coins();
+        if coins.pairs().next().is_none() {
             let messages = match granter {
                 Some(_) => vec![authz::exec(signer.address().as_ref(), messages)],
                 None => messages,
             };
-            return Ok(Plan { messages, options: self.current_options(context, chain).await? });
-        };
+            return Ok(Plan { messages, options: self.current_options(context).await? });
+        }
         let tx = coins.prepare(signer, granter, messages, self.lookup()).await?;
-        let Choice { options, shortage } =
-            Fees { context, chain, flags: self, signer, tx: &tx }.choose().await?;
+        let Choice { options, shortage } = Fees { context, flags: self, signer, tx: &tx }.choose().await?;
         // For other coins, the exit code of a transaction that fails in its block is released behavior.
         match shortage.filter(|short| coins.pair(&AssetUnchecked::native(&short.fee.denom)).is_some()) {
             Some(shortage) => Err(shortage.failure(context)),

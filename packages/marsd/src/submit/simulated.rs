@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 
 use super::flags::TxArgs;
 use super::{Draft, Receipt, submit};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 
@@ -26,13 +26,12 @@ pub async fn submit_simulated<R: DeserializeOwned>(
     expected: impl FnOnce(&R) -> Result<Output, Failure>,
     receipt: Receipt,
 ) -> Outcome {
-    let chain = context.chain()?;
-    let simulated: Simulation<R> = ask(context, &chain, contract, &asked.question).await?;
+    let simulated: Simulation<R> = context.ask(contract, &asked.question).await?;
     if let Some(refusal) = simulated.refusal {
         return Err(Failure::would_refuse(refusal));
     }
     let expected = simulated.receipt.as_ref().map(expected).transpose()?;
-    let address = &context.network()?.contract(contract)?.address;
+    let address = context.contract(contract)?;
     let message = message::execute(tx.sender(context)?.as_ref(), address, &asked.msg, vec![])?;
-    submit(context, chain, tx, Draft { messages: vec![message], expected, receipt }).await
+    submit(context, tx, Draft { messages: vec![message], expected, receipt }).await
 }

@@ -10,7 +10,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use mars_client::contracts::older::OLDEST_SUPPORTED;
+use mars_client::protocol::older::OLDEST_SUPPORTED;
 use mars_client::tx::wasm::checksum;
 use mars_deploy::releases::Released;
 use serde_json::{Value, json};

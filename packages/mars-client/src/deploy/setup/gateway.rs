@@ -5,9 +5,9 @@ use serde_json::Value;
 
 use super::{Resolve, SetupPlanner};
 use crate::Result;
-use crate::contracts::older;
 use crate::deploy::file::Deployment;
 use crate::deploy::substitute;
+use crate::protocol::older;
 
 const GATEWAY: &str = "gateway";
 const PAYMENTS: &str = "payments";

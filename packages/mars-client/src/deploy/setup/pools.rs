@@ -8,11 +8,11 @@ use cw20::Cw20ExecuteMsg;
 use mars_types::{AssetUnchecked, collector, governance, swap, treasury};
 
 use super::{NO_DEADLINE, Pools, SetupPlanner, decimals_u8, id_of, native};
-use crate::contracts::{list, pools};
 use crate::deploy::changes::Authority;
 use crate::deploy::file::{PoolSpec, PositionSpec, RouteSpec};
 use crate::network::Asset;
 use crate::network::amount::{Amount, decimal_text, find_asset};
+use crate::protocol::{list, pools};
 use crate::tx::message;
 use crate::{Error, Result};
 

@@ -7,9 +7,9 @@ use mars_types::treasury::{
 };
 
 use super::SetupPlanner;
-use crate::contracts::older;
 use crate::deploy::file::ReserveLimitsSpec;
 use crate::network::amount::{Amount, find_asset};
+use crate::protocol::older;
 use crate::{Error, Result};
 
 impl SetupPlanner<'_> {

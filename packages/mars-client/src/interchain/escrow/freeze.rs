@@ -11,9 +11,8 @@ use cosmrs::proto::cosmos::base::v1beta1::Coin;
 use super::issuer::{Answers, Issuer};
 use super::{Unchecked, moment};
 use crate::chain::Chain;
-use crate::network::Network;
 use crate::tx::{message, simulate_unsigned};
-use crate::{Error, Refused};
+use crate::{Error, Mars, Refused};
 
 /// What the listed nodes say about a transfer from the escrow.
 #[derive(Debug)]
@@ -58,12 +57,12 @@ impl fmt::Display for Freeze {
 }
 
 /// Asks every listed node of the voucher's source chain.
-pub async fn probe(chain: &Chain, network: &Network, voucher: &str) -> Probe {
-    let issuer = match Issuer::of(chain, network, voucher).await {
+pub async fn probe(mars: &Mars, voucher: &str) -> Probe {
+    let issuer = match Issuer::of(mars, voucher).await {
         Ok(issuer) => issuer,
         Err(why) => return Probe { freeze: Err(why), refusals: BTreeMap::new() },
     };
-    let Answers { found, failures } = issuer.ask(|there| is_frozen(chain, there, &issuer)).await;
+    let Answers { found, failures } = issuer.ask(|there| is_frozen(mars.chain(), there, &issuer)).await;
     let has_failed = failures.iter().any(|(_, why)| matches!(why, Unchecked::Transfer(_)));
     let refusals = found.iter().map(|answer| (answer.place, answer.value)).collect();
     let (refusing, allowing): (Vec<_>, Vec<_>) = found.into_iter().partition(|answer| answer.value);

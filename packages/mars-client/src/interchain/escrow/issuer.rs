@@ -8,8 +8,7 @@ use super::source::Source;
 use super::{PATIENCE, Unchecked};
 use crate::chain::Chain;
 use crate::io::http;
-use crate::network::Network;
-use crate::{Error, Result};
+use crate::{Error, Mars, Result};
 
 pub struct Issuer {
     pub source: Source,
@@ -32,10 +31,12 @@ pub struct Answer<T> {
 }
 
 impl Issuer {
-    pub async fn of(chain: &Chain, network: &Network, voucher: &str) -> Result<Self, Unchecked> {
-        let source =
-            Source::of(chain, voucher).await.map_err(Unchecked::Here)?.ok_or(Unchecked::Unsupported)?;
-        let listed = network.mars.chains.iter().find(|other| other.chain_id == source.chain_id);
+    pub async fn of(mars: &Mars, voucher: &str) -> Result<Self, Unchecked> {
+        let source = Source::of(mars.chain(), voucher)
+            .await
+            .map_err(Unchecked::Here)?
+            .ok_or(Unchecked::Unsupported)?;
+        let listed = mars.network().mars.chains.iter().find(|other| other.chain_id == source.chain_id);
         let Some(issuer) = listed.filter(|issuer| issuer.rpc().is_some()) else {
             return Err(Unchecked::Unlisted(source.chain_id));
         };

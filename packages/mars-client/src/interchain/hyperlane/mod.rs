@@ -18,7 +18,7 @@ use crate::coins::Coins;
 use crate::network::Network;
 use crate::tx::message;
 use crate::tx::recipient::is_burn_address;
-use crate::{Error, Result};
+use crate::{Error, Mars, Result};
 
 /// The contract's name in the network file.
 pub(crate) const KEY: &str = Contract::Hyperlane.info().key;
@@ -53,16 +53,16 @@ pub fn usdm_denom(network: &Network) -> Result<String> {
 }
 
 impl Hyperlane {
-    pub async fn query(chain: &Chain, network: &Network) -> Result<Self> {
-        let (address, usdm) = (network.contract(KEY)?.address.clone(), usdm_denom(network)?);
-        let config: ConfigResponse = chain.smart(&address, &QueryMsg::Config {}).await?;
+    pub async fn query(mars: &Mars) -> Result<Self> {
+        let (address, usdm) = (mars.contract(KEY)?.to_string(), usdm_denom(mars.network())?);
+        let config: ConfigResponse = mars.chain().smart(&address, &QueryMsg::Config {}).await?;
         if config.denom != usdm {
             return Err(Error::Config(format!(
                 "the Hyperlane contract locks {:?}, but USDM's coin is {usdm:?}",
                 config.denom
             )));
         }
-        let state = chain.smart(&address, &QueryMsg::Routes {}).await?;
+        let state = mars.chain().smart(&address, &QueryMsg::Routes {}).await?;
         Ok(Self { address, config, state })
     }
 

@@ -5,22 +5,21 @@ use mars_types::governance::{ConfigResponse, QueryMsg};
 
 use super::KEY;
 use crate::chain::Chain;
-use crate::network::Network;
-use crate::{Error, Result};
+use crate::{Error, Mars, Result};
 
 const DAO: &str = Contract::Governance.info().key;
 
 /// Whether the network's contract is registered. If not, its guardian can veto its own replacement.
-pub async fn is_registered(chain: &Chain, network: &Network) -> Result<bool> {
-    let address = &network.contract(KEY)?.address;
-    Ok(registered(chain, &network.contract(DAO)?.address).await?.contains(address))
+pub async fn is_registered(mars: &Mars) -> Result<bool> {
+    let address = mars.contract(KEY)?;
+    Ok(registered(mars.chain(), mars.contract(DAO)?).await?.iter().any(|it| it == address))
 }
 
 /// The address of the contract that the MarsDAO has registered, or else created.
-pub async fn discover(chain: &Chain, network: &Network) -> Result<Option<String>> {
-    let Ok(dao) = network.contract(DAO) else { return Ok(None) };
-    match only_one(chain, registered(chain, &dao.address).await?).await? {
-        None => only_one(chain, chain.contracts_by_creator(&dao.address).await?).await,
+pub async fn discover(mars: &Mars) -> Result<Option<String>> {
+    let Ok(dao) = mars.network().contract(DAO) else { return Ok(None) };
+    match only_one(mars.chain(), registered(mars.chain(), &dao.address).await?).await? {
+        None => only_one(mars.chain(), mars.chain().contracts_by_creator(&dao.address).await?).await,
         found => Ok(found),
     }
 }

@@ -11,9 +11,9 @@ use super::super::Payment;
 use crate::chain::Chain;
 use crate::chain::history::PARALLEL_REQUESTS;
 use crate::coins::Coins;
-use crate::contracts::listed_assets::{self, is_lp_token};
 use crate::network::{Asset, Network};
-use crate::{Error, Result};
+use crate::protocol::listed_assets::{self, is_lp_token};
+use crate::{Error, Mars, Result};
 
 /// A token and its coin are listed under the token. No entry is zero.
 pub type Balances = BTreeMap<AssetUnchecked, Int512>;
@@ -33,8 +33,8 @@ pub struct Assets<'a> {
 }
 
 impl<'a> Assets<'a> {
-    pub async fn query(chain: &Chain, network: &'a Network, chosen: &[AssetUnchecked]) -> Result<Self> {
-        Ok(Self::new(network, listed_assets::missing(chain, network).await?, chosen))
+    pub async fn query(mars: &'a Mars, chosen: &[AssetUnchecked]) -> Result<Self> {
+        Ok(Self::new(mars.network(), listed_assets::missing(mars).await?, chosen))
     }
 
     /// `more` are the listed assets that the network file lacks.

@@ -28,10 +28,9 @@ use self::assets::{Assets, Balances};
 pub use self::error::Incomplete;
 use self::history::{Change, History};
 use super::{Period, Status, Zone, timestamp};
-use crate::Result;
 use crate::chain::Chain;
-use crate::network::Network;
 use crate::network::amount::with_point;
+use crate::{Mars, Result};
 
 #[derive(Debug, Clone)]
 pub struct Request {
@@ -123,31 +122,27 @@ impl Statement {
     ///
     /// # Errors
     /// `NotFound` with the text of an [`Incomplete`], if the node cannot give the whole statement.
-    pub async fn read(
-        chain: &Chain,
-        network: &Network,
-        request: &Request,
-        progress: &dyn Fn(Progress),
-    ) -> Result<Self> {
+    pub async fn read(mars: &Mars, request: &Request, progress: &dyn Fn(Progress)) -> Result<Self> {
         let (account, zone) = (request.account.as_str(), &request.time_zone);
-        let latest = chain.pinned().await?;
-        let (oldest, newest) = (chain.oldest_block().await?, latest.pinned_height().unwrap_or(1));
-        let blocks = blocks_of(chain, request, oldest..newest + 1).await?;
+        let latest = mars.pinned().await?;
+        let (oldest, newest) =
+            (mars.chain().oldest_block().await?, latest.chain().pinned_height().unwrap_or(1));
+        let blocks = blocks_of(mars.chain(), request, oldest..newest + 1).await?;
         let last = blocks.end - 1;
 
         // A node prunes its old states while the history is being read, so these come first.
-        let assets = Assets::query(&latest, network, &request.assets).await?;
+        let assets = Assets::query(&latest, &request.assets).await?;
         let opening = match blocks.start > oldest {
-            true => assets.balances_at(chain, account, blocks.start - 1).await?,
+            true => assets.balances_at(mars.chain(), account, blocks.start - 1).await?,
             false => None,
         };
         if opening.is_none() && oldest > 1 {
             return Err(Incomplete::Pruned { oldest }.into());
         }
-        let (end, expected) = match assets.balances_at(chain, account, last).await? {
+        let (end, expected) = match assets.balances_at(mars.chain(), account, last).await? {
             Some(closing) => (last, closing),
             None => {
-                let balances = assets.balances_at(chain, account, newest).await?;
+                let balances = assets.balances_at(mars.chain(), account, newest).await?;
                 (newest, balances.ok_or(Incomplete::NoState { height: newest })?)
             }
         };
@@ -155,19 +150,19 @@ impl Statement {
         let start = if opening.is_some() { blocks.start } else { 1 };
         let from_genesis = opening.is_none();
         let mut history =
-            History::new(network, &assets, account, blocks.clone(), opening.unwrap_or_default());
-        history.read(chain, start..=end, progress).await?;
+            History::new(mars.network(), &assets, account, blocks.clone(), opening.unwrap_or_default());
+        history.read(mars.chain(), start..=end, progress).await?;
         // Most accounts have nothing in the genesis, and a public node does not serve it.
         if from_genesis && history.totals != expected {
             let differs = difference(&assets, &history.totals, &expected, end);
             let file = match &request.genesis {
                 Some(file) => file,
-                None => &chain.genesis().await.map_err(|error| Incomplete::NoGenesis {
+                None => &mars.chain().genesis().await.map_err(|error| Incomplete::NoGenesis {
                     differs: differs.map(|it| it.to_string()).unwrap_or_default(),
                     reason: error.to_string(),
                 })?,
             };
-            history.add_genesis(&genesis::payments(file, network)?);
+            history.add_genesis(&genesis::payments(file, mars.network())?);
         }
         if let Some(differs) = difference(&assets, &history.totals, &expected, end) {
             return Err(differs.into());
@@ -183,7 +178,7 @@ impl Statement {
             let share = u64::try_from(known * 10 / heights.len().max(1)).unwrap_or(0);
             progress(Progress { percent: 90 + share, rows: changes.len() });
         };
-        let times = chain.block_times(&heights, &report).await?;
+        let times = mars.chain().block_times(&heights, &report).await?;
         let time_of = |height: u64| timestamp(times.get(&height).copied().unwrap_or_default());
         let day_of = |height: u64| time_of(height).map(|time| zone.rules.to_datetime(time).date());
         let Period { from, to } = match request.period {
@@ -193,7 +188,7 @@ impl Statement {
 
         let mut balances: BTreeMap<AssetUnchecked, Balance> =
             opening.iter().map(|(id, amount)| (id.clone(), Balance::new(&assets, id, *amount))).collect();
-        let names = labels::names(network);
+        let names = labels::names(mars.network());
         let mut rows = Vec::with_capacity(changes.len());
         for change in changes {
             let time = time_of(change.block())?;
@@ -220,7 +215,7 @@ impl Statement {
         let mut balances: Vec<Balance> = balances.into_values().collect();
         balances.sort_by(|left, right| left.asset.cmp(&right.asset));
         Ok(Self {
-            chain_id: network.chain_id.clone(),
+            chain_id: mars.network().chain_id.clone(),
             account: account.into(),
             from: from.to_string(),
             to: to.to_string(),

@@ -6,6 +6,7 @@ mod safe;
 
 use std::collections::BTreeMap;
 
+use mars_client::Mars;
 use mars_client::chain::Chain;
 use mars_client::chain::governance::DISABLED_MESSAGES;
 use mars_format::tx_file::to_json;
@@ -19,7 +20,6 @@ use self::safe::SAFE_MESSAGES;
 use super::changes::UNKNOWN;
 use super::text::quoted;
 use super::values::word;
-use crate::NetworkView;
 use crate::doctor::chain_security::modules::Modules;
 
 /// Of the response to wasm's `CodeInfo` query.
@@ -38,28 +38,23 @@ pub struct Comparison {
 }
 
 /// `earlier` has the parameters that the proposal has already set, by module.
-pub async fn compare(
-    view: &NetworkView,
-    chain: &Chain,
-    message: &Value,
-    earlier: &mut BTreeMap<String, Fields>,
-) -> Comparison {
+pub async fn compare(mars: &Mars, message: &Value, earlier: &mut BTreeMap<String, Fields>) -> Comparison {
     let warnings = match ChainMessage::read(message) {
         ChainMessage::UpdateParams { module, params } => {
             let before = match earlier.remove(&module) {
                 Some(set_earlier) => Some(set_earlier),
-                None => module_params::current(chain, &module).await,
+                None => module_params::current(mars.chain(), &module).await,
             };
-            let comparison = module_params::compare(view, &module, before.clone(), params.clone());
+            let comparison = module_params::compare(mars, &module, before.clone(), params.clone());
             earlier.insert(module, before.into_iter().flatten().chain(params).collect());
             return comparison;
         }
         ChainMessage::UpdateInstantiateConfig { code_id, new_instantiate_permission: new } => {
-            let old = instantiate_permission(chain, code_id.u64()).await;
-            return compare_access(view, code_id.u64(), old.as_ref(), &new);
+            let old = instantiate_permission(mars.chain(), code_id.u64()).await;
+            return compare_access(mars, code_id.u64(), old.as_ref(), &new);
         }
         ChainMessage::SetSendEnabled { send_enabled, use_default_for } => {
-            let fee_coins = Modules::today(chain).fee_coins().await.ok();
+            let fee_coins = Modules::today(mars.chain()).fee_coins().await.ok();
             sending_warnings(&send_enabled, &use_default_for, fee_coins.as_deref())
         }
         ChainMessage::TripCircuitBreaker { msg_type_urls } => Vec::from_iter(circuit_warning(&msg_type_urls)),
@@ -69,14 +64,9 @@ pub async fn compare(
 }
 
 /// Compares who may instantiate a code. The swap does so for each new pool, for example.
-fn compare_access(
-    view: &NetworkView,
-    code: u64,
-    old: Option<&AccessConfig>,
-    new: &AccessConfig,
-) -> Comparison {
-    let before = old.map_or_else(|| UNKNOWN.into(), |old| access_text(view, old));
-    let after = access_text(view, new);
+fn compare_access(mars: &Mars, code: u64, old: Option<&AccessConfig>, new: &AccessConfig) -> Comparison {
+    let before = old.map_or_else(|| UNKNOWN.into(), |old| access_text(mars, old));
+    let after = access_text(mars, new);
     let is_safe = before == after || new.permission == "Everybody";
     let (setting, values) = (format!("who may instantiate code {code}"), format!("{before} → {after}"));
     let warnings = Vec::from_iter((!is_safe).then(|| warning(&setting, &values)));
@@ -84,14 +74,14 @@ fn compare_access(
 }
 
 /// The addresses are sorted, because the chain ignores their order.
-fn access_text(view: &NetworkView, access: &AccessConfig) -> String {
-    let permission = word(view, &access.permission);
+fn access_text(mars: &Mars, access: &AccessConfig) -> String {
+    let permission = word(mars, &access.permission);
     if access.addresses.is_empty() {
         return permission;
     }
     let mut addresses = Vec::from_iter(&access.addresses);
     addresses.sort();
-    let names = Vec::from_iter(addresses.into_iter().map(|address| word(view, address)));
+    let names = Vec::from_iter(addresses.into_iter().map(|address| word(mars, address)));
     format!("{permission} [{}]", names.join(", "))
 }
 
@@ -142,7 +132,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::describe::tests::view;
+    use crate::describe::tests::mars;
 
     /// Reads a message as it arrives from a chain.
     fn read(type_url: &str, message: &impl Message) -> ChainMessage {
@@ -172,7 +162,7 @@ mod tests {
         let ChainMessage::UpdateInstantiateConfig { new_instantiate_permission, .. } = found else {
             panic!("{found:?}")
         };
-        assert_eq!(access_text(&view(), &new_instantiate_permission), r#""Nobody""#);
+        assert_eq!(access_text(&mars(), &new_instantiate_permission), r#""Nobody""#);
     }
 
     #[test]
@@ -197,7 +187,7 @@ mod tests {
     fn a_code_may_only_be_opened_to_everybody() {
         let [nobody, everybody] =
             ["Nobody", "Everybody"].map(|who| AccessConfig { permission: who.into(), addresses: vec![] });
-        let warnings = |old, new| compare_access(&view(), 3, old, new).warnings;
+        let warnings = |old, new| compare_access(&mars(), 3, old, new).warnings;
         assert!(warnings(Some(&everybody), &nobody)[0].contains(r#"code 3 ("Everybody" → "Nobody")"#));
         assert!(warnings(None, &nobody)[0].contains(r#"code 3 (unknown → "Nobody")"#));
         assert!(

@@ -1,12 +1,12 @@
 //! A module's parameters. Any module can have some, so they are compared field by field, without a type for each.
 
+use mars_client::Mars;
 use mars_client::chain::Chain;
 use prost::Message;
 use serde_json::{Map, Value};
 
 use super::safe::is_safe;
 use super::{Comparison, decoded, warning};
-use crate::NetworkView;
 use crate::describe::changes::{in_call, listed};
 use crate::describe::settings::{Replaced, at};
 use crate::describe::values::leaves;
@@ -23,14 +23,14 @@ struct Response {
 }
 
 /// `before` is absent if the chain does not tell.
-pub fn compare(view: &NetworkView, module: &str, before: Option<Fields>, proposed: Fields) -> Comparison {
+pub fn compare(mars: &Mars, module: &str, before: Option<Fields>, proposed: Fields) -> Comparison {
     let names = proposed.keys().cloned().collect();
     let replaced = match before {
         Some(before) => Replaced { before: canonical(before.into()), known: names, ..Replaced::default() },
         None => Replaced { unknown: names, ..Replaced::default() },
     };
     let proposed = canonical(proposed.into());
-    let changes = in_call(&proposed, &replaced, |params| leaves(view, module, params));
+    let changes = in_call(&proposed, &replaced, |params| leaves(mars, module, params));
     let warnings = changes.iter().filter_map(|change| {
         let (old, new) = (at(&replaced.before, &change.path), at(&proposed, &change.path));
         let is_harmless = change.is_unchanged() || is_safe(module, &change.path, old, new);
@@ -72,14 +72,14 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::describe::tests::view;
+    use crate::describe::tests::mars;
 
     const GOV: &str = "cosmos.gov.v1";
     const STAKING: &str = "cosmos.staking.v1beta1";
     const WASM: &str = "cosmwasm.wasm.v1";
 
     fn warnings(module: &str, old: &Value, new: &Value) -> Vec<String> {
-        compare(&view(), module, old.as_object().cloned(), new.as_object().cloned().unwrap()).warnings
+        compare(&mars(), module, old.as_object().cloned(), new.as_object().cloned().unwrap()).warnings
     }
 
     #[test]

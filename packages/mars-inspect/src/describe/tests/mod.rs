@@ -5,17 +5,18 @@ mod spending;
 mod vectors;
 
 use cosmwasm_std::{Binary, CosmosMsg, WasmMsg, coins};
+use mars_client::Mars;
+use mars_client::chain::Chain;
 use mars_client::network::Asset;
 use mars_types::payments::Merchant;
 use mars_types::{AssetUnchecked, Contract};
 use serde_json::{Value, json};
 
-use crate::NetworkView;
 use crate::describe::messages::describe_all;
 use crate::describe::{Facts, legend};
 
 /// A network on which each contract has the address `mars1NAME`.
-pub fn view() -> NetworkView {
+pub fn mars() -> Mars {
     let contracts =
         Contract::ALL.map(|contract| contract.info().key).into_iter().chain(["bond", "delegator-name"]);
     let contracts: Value = contracts
@@ -27,8 +28,7 @@ pub fn view() -> NetworkView {
         Asset::cw20("mars1usdm", "USDM", 6),
     ];
     let network = json!({"chain_id": "test", "bech32_prefix": "mars", "assets": assets, "mars": {"contracts": contracts, "coins": {"usdm": "uusdm"}}});
-    NetworkView::new(Some(serde_json::from_value(network).unwrap()), "network.json".into())
-        .with_node(Some("no node".into()))
+    Mars::new(Chain::new("http://127.0.0.1:1").unwrap(), serde_json::from_value(network).unwrap())
 }
 
 fn call(contract: &str, msg: impl ToString) -> CosmosMsg {
@@ -46,7 +46,7 @@ fn send(contract: &str, hook: &Value) -> CosmosMsg {
 }
 
 fn shown(message: CosmosMsg) -> String {
-    describe_all(&view(), &mut Facts::default(), &[message])[0].to_string()
+    describe_all(&mars(), &mut Facts::default(), &[message])[0].to_string()
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn a_payment_names_its_shop_and_a_swap_what_it_buys() {
         "payments",
         &json!({"pay": {"invoice": invoice, "signature": "00", "route": [], "deadline": 9}}),
     );
-    let line = describe_all(&view(), &mut facts, &[pay]).remove(0).to_string();
+    let line = describe_all(&mars(), &mut facts, &[pay]).remove(0).to_string();
     assert!(line.contains("to the shop \"Café\" with the payout address mars1ada"), "{line}");
     let route = json!([{"pool": 1, "ask": {"native": "uusdc"}}, {"pool": 2, "ask": {"cw20": "mars1usdm"}}]);
     let line = shown(send("swap", &json!({"swap": {"route": route, "min_out": "1500000", "deadline": 9}})));
@@ -135,7 +135,7 @@ fn a_delegators_amounts_are_of_what_it_stakes() {
     let unstake = call("bond", json!({"unstake": {"amount": "5000000", "validator": "marsvaloper1a"}}));
     assert!(shown(unstake.clone()).contains("amount 5,000,000 base units"));
     let staked = [("mars1bond".into(), Some(AssetUnchecked::cw20("mars1xms")))].into();
-    let found = describe_all(&view(), &mut Facts { staked, ..Facts::default() }, &[unstake]);
+    let found = describe_all(&mars(), &mut Facts { staked, ..Facts::default() }, &[unstake]);
     assert_eq!(found[0].to_string(), "bond: unstake: amount 5 XMS, validator marsvaloper1a");
 }
 
@@ -157,7 +157,7 @@ fn parameters_are_compared_with_those_in_force() {
         "staking",
         json!({"update_params": {"params": {"unbonding": 604_801, "buy_back_window": 86_400}}}),
     );
-    let found = describe_all(&view(), &mut facts, &[patch(json!({"unbonding": 691_200})), replace]);
+    let found = describe_all(&mars(), &mut facts, &[patch(json!({"unbonding": 691_200})), replace]);
     assert_eq!(found[0].line, "governance: patch_params of staking: unbonding: 7 days → 8 days");
     assert_eq!(
         found[1].line,
@@ -182,7 +182,7 @@ fn the_legend_explains_each_parameter_of_a_call_once() {
     let pools = [1, 2].map(|pool| json!({"pool": pool, "weight": 5, "min_staked": "1"}));
     let calls =
         [call("treasury", json!({"poke": {}})), call("incentives", json!({"set_pools": {"pools": pools}}))];
-    let text = legend(&describe_all(&view(), &mut Facts::default(), &calls));
+    let text = legend(&describe_all(&mars(), &mut Facts::default(), &calls));
     assert!(text.starts_with("\nparameters in message 2\n"), "{text}");
     assert_eq!(text.matches("Pool weight (pools.weight)\n").count(), 1, "{text}");
 }
@@ -192,21 +192,21 @@ fn new_code_may_have_new_fields() {
     let migrate =
         WasmMsg::Migrate { contract_addr: "mars1treasury".into(), new_code_id: 9, msg: b"{}".into() };
     let poke = call("treasury", json!({"poke": {"hard": true}}));
-    let found = describe_all(&view(), &mut Facts::default(), &[poke.clone(), migrate.into(), poke]);
+    let found = describe_all(&mars(), &mut Facts::default(), &[poke.clone(), migrate.into(), poke]);
     assert_eq!([found[0].ignored.len(), found[2].ignored.len()], [1, 0]);
     assert!(found[2].to_string().contains("gets new code first"));
 }
 
 #[test]
 fn templates_have_only_fields_that_exist() {
-    let view = view();
+    let mars = mars();
     let checksums = include_str!("../../../../../docs/reference/checksums.txt");
     let oracle = checksums.lines().find_map(|line| line.strip_suffix("  mars_oracle.wasm")).unwrap();
     for (kind, text) in mars_client::proposal::TEMPLATES {
         let file: mars_client::proposal::Proposal = toml::from_str(text).unwrap();
-        let messages = file.messages(&|name| Ok(format!("mars1{name}")), view.assets()).unwrap();
+        let messages = file.messages(&|name| Ok(format!("mars1{name}")), mars.assets()).unwrap();
         let mut facts = Facts { checksums: [(1, oracle.into())].into(), ..Facts::default() };
-        for description in describe_all(&view, &mut facts, &messages) {
+        for description in describe_all(&mars, &mut facts, &messages) {
             assert!(description.warnings.is_empty(), "{kind}: {description}");
         }
     }

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use mars_client::contracts::decode;
-use mars_client::contracts::units::unit;
+use mars_client::protocol::decode;
+use mars_client::protocol::units::unit;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
@@ -148,7 +148,7 @@ impl Generator<'_> {
 
 #[test]
 fn every_number_has_a_unit_and_different_messages_never_look_alike() {
-    let (view, protocol) = (view(), schema("protocol"));
+    let (mars, protocol) = (mars(), schema("protocol"));
     let mut seen = HashMap::new();
     for (seed, contract) in (0..).zip(Contract::ALL) {
         let key = contract.info().key;
@@ -168,7 +168,7 @@ fn every_number_has_a_unit_and_different_messages_never_look_alike() {
                 };
                 assert_eq!(decoded.unknown, [], "{key} {message}");
                 let message = if is_hook { send(key, &message) } else { call(key, message) };
-                let line = describe_all(&view, &mut Facts::default(), &[message]).remove(0).line;
+                let line = describe_all(&mars, &mut Facts::default(), &[message]).remove(0).line;
                 assert!(!line.contains('\n'), "{line}");
                 assert_eq!(*seen.entry(line.clone()).or_insert(read.clone()), read, "{line}");
             }

@@ -103,7 +103,7 @@ fn shared_vectors() {
         let mut facts = Facts { responses: responses.collect(), ..Facts::default() };
         let messages: Vec<_> =
             case["messages"].as_array().unwrap().iter().map(|msg| call(contract, msg)).collect();
-        let line = describe_all(&view(), &mut facts, &messages).pop().unwrap().line;
+        let line = describe_all(&mars(), &mut facts, &messages).pop().unwrap().line;
         let changes = case["changes"].as_object().unwrap();
         assert_eq!(line.matches('→').count() + line.matches(" and keeps ").count(), changes.len(), "{line}");
         for (field, change) in changes {

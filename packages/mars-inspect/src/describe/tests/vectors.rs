@@ -32,10 +32,10 @@ fn proposals() {
 fn recipients() {
     let cases: Value =
         serde_json::from_str(include_str!("../../../../../tests/vectors/recipients.json")).unwrap();
-    let view = view();
+    let mars = mars();
     for (group, is_lost) in [("lost", true), ("safe", false)] {
         for address in list(&cases[group]) {
-            assert_eq!(lost_in(&view, address).is_some(), is_lost, "{address}");
+            assert_eq!(lost_in(&mars, address).is_some(), is_lost, "{address}");
         }
     }
 }

@@ -1,20 +1,16 @@
 //! Anyone who can mint USDM or XMS coins can exchange them for all the locked tokens.
 
+use mars_client::{Error, Mars};
 use mars_codec::proto::cosmos::mint::v1beta1::Params;
 use mars_format::figures::decimal;
 use mars_types::token::{CoinsResponse, QueryMsg};
 
 use super::modules::Modules;
 use super::{Verdict, if_supported, verdict};
-use crate::{InspectError, NetworkView};
 
 /// None if the token has no coin.
-pub async fn check(
-    view: &NetworkView,
-    modules: Modules<'_>,
-    token: &str,
-) -> Result<Option<Verdict>, InspectError> {
-    let address = &view.network()?.contract(token)?.address;
+pub async fn check(mars: &Mars, modules: Modules<'_>, token: &str) -> Result<Option<Verdict>, Error> {
+    let address = mars.contract(token)?;
     let response = if_supported(modules.chain.smart(address, &QueryMsg::Coins {}).await)?;
     let Some(CoinsResponse { denom: Some(denom), open, locked, outside, .. }) = response else {
         return Ok(None);

@@ -5,19 +5,17 @@ use std::collections::BTreeMap;
 
 use cosmwasm_std::{Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
+use mars_client::Mars;
 use mars_client::chain::Chain;
 use mars_client::coins::Coins;
-use mars_client::network::names::{DAO, ORACLE, TREASURY};
+use mars_client::network::names::{DAO, ORACLE};
 use mars_format::figures::{count, length, usd};
 use mars_types::AssetUnchecked;
 use mars_types::delegator::{self, BOND, HoldingsResponse};
 use mars_types::governance::{ConfigResponse, Pace};
 use mars_types::oracle::{self, PricesResponse};
-use mars_types::treasury::{self, SolvencyResponse};
 
 use super::{Finding, Verdict, verdict, xms};
-use crate::NetworkView;
-use crate::query::ask;
 
 /// The stakes of the active validators, the largest first.
 pub struct Stakes(Vec<Uint128>);
@@ -64,11 +62,12 @@ pub async fn validators(chain: &Chain, pace: Pace) -> Finding {
 }
 
 /// The deployer has no rights after the deployment, but it may still have most of the XMS.
-pub async fn deployer(view: &NetworkView, chain: &Chain, dao: &ConfigResponse) -> Finding {
-    let network = view.network()?;
-    let deployer = chain.contract_info(&network.contract(DAO)?.address).await?.creator;
-    let held = Coins::of(network).balance(chain, &deployer, &AssetUnchecked::cw20(dao.xms.as_str())).await?;
-    Ok(judge_deployer(held, Stakes::new(&chain.bonded_validators().await?).total(), dao.pace))
+pub async fn deployer(mars: &Mars, dao: &ConfigResponse) -> Finding {
+    let network = mars.network_file()?;
+    let deployer = mars.chain().contract_info(mars.contract(DAO)?).await?.creator;
+    let held =
+        Coins::of(network).balance(mars.chain(), &deployer, &AssetUnchecked::cw20(dao.xms.as_str())).await?;
+    Ok(judge_deployer(held, Stakes::new(&mars.chain().bonded_validators().await?).total(), dao.pace))
 }
 
 fn judge_deployer(held: Uint128, staked: Uint128, pace: Pace) -> Verdict {
@@ -79,22 +78,22 @@ fn judge_deployer(held: Uint128, staked: Uint128, pace: Pace) -> Verdict {
     if pace == Pace::Test { Ok(found) } else { Err(format!("{found}; distribute it")) }
 }
 
-pub async fn bond(view: &NetworkView, chain: &Chain, dao: &ConfigResponse) -> Finding {
-    if view.network()?.contract(BOND).is_err() {
+pub async fn bond(mars: &Mars, dao: &ConfigResponse) -> Finding {
+    if !mars.has(BOND) {
         return Ok(Err("the MarsDAO has no bond, so the validators alone can take the treasury".into()));
     }
-    let holdings: HoldingsResponse = ask(view, chain, BOND, &delegator::QueryMsg::Holdings {}).await?;
+    let holdings: HoldingsResponse = mars.ask(BOND, &delegator::QueryMsg::Holdings {}).await?;
     // Stake with a jailed or inactive validator neither votes nor signs.
-    let active = chain.bonded_validators().await?;
+    let active = mars.chain().bonded_validators().await?;
     let counted = holdings.delegations.iter().filter(|one| active.contains_key(&one.validator));
     let bonded = counted.map(|one| one.amount).fold(Uint128::zero(), Uint128::saturating_add);
 
-    let token: TokenInfoResponse = chain.smart(dao.xms.as_str(), &Cw20QueryMsg::TokenInfo {}).await?;
+    let token: TokenInfoResponse = mars.chain().smart(dao.xms.as_str(), &Cw20QueryMsg::TokenInfo {}).await?;
     let quorum = token.total_supply.checked_mul_ceil(Decimal::bps(dao.params.heavy_quorum.0.into()));
-    let solvency: SolvencyResponse = ask(view, chain, TREASURY, &treasury::QueryMsg::Solvency {}).await?;
+    let solvency = mars.treasury().solvency().await?;
     let question =
         oracle::QueryMsg::Prices { assets: vec![AssetUnchecked::cw20(dao.xms.as_str())], market: None };
-    let response: PricesResponse = ask(view, chain, ORACLE, &question).await?;
+    let response: PricesResponse = mars.ask(ORACLE, &question).await?;
     let price = response.prices.into_iter().find_map(|entry| entry.price).map(|price| price.band.low);
     let assets = solvency.unpriced.is_empty().then_some(solvency.external_high);
     Ok(judge_bond(bonded, quorum.unwrap_or(Uint128::MAX), price, assets))

@@ -1,18 +1,18 @@
 //! The defenses against an attacker who grows what a block or somebody else's transaction must process whole.
 
+use mars_client::Mars;
 use mars_deploy::mars_chain::NODE;
 use mars_deploy::mars_chain::rules::DISABLED_MESSAGES;
 use mars_format::figures::{count, length};
 
 use super::modules::Modules;
 use super::{Finding, Verdict, verdict};
-use crate::NetworkView;
 
 /// Each fee coin adds to the gas of the bond's claim, for every validator.
 const MAX_FEE_COINS: usize = 10;
 
-pub async fn fees(view: &NetworkView, modules: Modules<'_>) -> Finding {
-    let offered: Vec<&str> = view.network()?.fees.fee_tokens.iter().map(|token| &*token.denom).collect();
+pub async fn fees(mars: &Mars, modules: Modules<'_>) -> Finding {
+    let offered: Vec<&str> = mars.network_file()?.fees.fee_tokens.iter().map(|token| &*token.denom).collect();
     Ok(judge_fees(&modules.chain.app_name().await?, &modules.fee_coins().await?, &offered))
 }
 

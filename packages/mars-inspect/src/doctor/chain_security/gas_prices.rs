@@ -1,19 +1,18 @@
 //! A coin pays fees only if the chain lists it, the node has a price for it, and clients know that price.
 
-use mars_client::chain::Chain;
+use mars_client::Mars;
 use mars_client::network::{FeeToken, GasPrice};
 
 use super::modules::Modules;
 use super::{Finding, Verdict, if_supported, verdict};
-use crate::NetworkView;
 
-pub async fn check(view: &NetworkView, chain: &Chain) -> Finding {
-    let Some(minimums) = if_supported(Modules::today(chain).min_gas_prices().await)? else {
+pub async fn check(mars: &Mars) -> Finding {
+    let Some(minimums) = if_supported(Modules::today(mars.chain()).min_gas_prices().await)? else {
         return Ok(Ok("not checked: the node does not report its settings".into()));
     };
-    let network = view.network()?;
+    let network = mars.network_file()?;
     let offered: Result<Vec<_>, _> = network.fees.fee_tokens.iter().map(FeeToken::gas_price).collect();
-    let mut listed = Modules::today(chain).fee_coins().await?;
+    let mut listed = Modules::today(mars.chain()).fee_coins().await?;
     // The genesis lists a voucher before its channel exists.
     listed.retain(|denom| !denom.starts_with("ibc/") || network.native_asset(denom).is_some());
     Ok(judge(&listed, &minimums, &offered?))

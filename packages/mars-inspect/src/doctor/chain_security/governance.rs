@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use mars_client::Mars;
 use mars_client::chain::Chain;
 use mars_client::chain::governance::Proposal;
 use mars_client::chain::health_check::{HealthCheck, decision_time};
@@ -19,8 +20,6 @@ use serde_json::Value;
 
 use super::modules::Modules;
 use super::{Finding, verdict, xms};
-use crate::NetworkView;
-use crate::query::ask;
 
 pub async fn parameters(modules: Modules<'_>, dao: &ConfigResponse) -> Finding {
     let rules = modules.rules().await?;
@@ -69,20 +68,20 @@ fn weaknesses(rules: &Rules, min: &Rules, dao: &Params) -> Vec<String> {
 }
 
 /// Looks for rights that need no vote.
-pub async fn permissions(view: &NetworkView, modules: Modules<'_>) -> Finding {
+pub async fn permissions(mars: &Mars, modules: Modules<'_>) -> Finding {
     let mut problems = Vec::new();
     let upload = modules.upload_access().await?;
     if upload.permission() == AccessType::Everybody {
         problems.push("anyone can upload code".into());
     }
-    let deployer = modules.chain.contract_info(&view.network()?.contract(DAO)?.address).await?.creator;
+    let deployer = modules.chain.contract_info(mars.contract(DAO)?).await?.creator;
     if upload.addresses.contains(&deployer) {
         problems.push(format!("the deployer, {deployer}, can still upload code"));
     }
     for client in modules.allowed_clients().await?.iter().filter(|client| *client != "07-tendermint") {
         problems.push(format!("IBC clients of the type {client:?} are allowed"));
     }
-    for grantee in modules.grantees(&address::encode(view.prefix(), &address::module("gov"))).await? {
+    for grantee in modules.grantees(&address::encode(mars.prefix(), &address::module("gov"))).await? {
         problems.push(format!("{grantee} can act for the chain's governance without a vote"));
     }
     for account in modules.circuit_breakers().await? {
@@ -91,11 +90,11 @@ pub async fn permissions(view: &NetworkView, modules: Modules<'_>) -> Finding {
     Ok(verdict(problems, format!("{} can upload code", count(length(upload.addresses.len()), "account"))))
 }
 
-pub async fn proposals(view: &NetworkView, chain: &Chain) -> Finding {
+pub async fn proposals(mars: &Mars) -> Finding {
     let (mut problems, mut notes) = (Vec::new(), Vec::new());
-    let open = chain.open_proposals().await?;
+    let open = mars.chain().open_proposals().await?;
     for proposal in &open {
-        let (id, health_check) = (proposal.id, HealthCheck::of(chain, view.network().ok(), proposal).await);
+        let (id, health_check) = (proposal.id, HealthCheck::of(mars, proposal).await);
         problems.extend(
             health_check.obstacles.iter().map(|obstacle| format!("if proposal {id} passes, {obstacle}")),
         );
@@ -106,9 +105,9 @@ pub async fn proposals(view: &NetworkView, chain: &Chain) -> Finding {
                 .map(|obstacle| format!("; with or without proposal {id}, {obstacle}")),
         );
         notes.extend(health_check.gap.map(|gap| format!("; proposal {id} {gap}")));
-        let decision: DecisionResponse = ask(view, chain, BOND, &QueryMsg::Decision { proposal: id }).await?;
+        let decision: DecisionResponse = mars.ask(BOND, &QueryMsg::Decision { proposal: id }).await?;
         let remedy = format!("run marsd tx delegator vote {BOND} {id}");
-        match chain.vote(id, &view.network()?.contract(BOND)?.address).await? {
+        match mars.chain().vote(id, mars.contract(BOND)?).await? {
             None => problems.push(format!("validators vote with the bond on proposal {id}: {remedy}")),
             cast if cast != decision.option.map(vote_option) => {
                 problems
@@ -180,8 +179,8 @@ fn has_plan(proposal: &Proposal, name: &str) -> bool {
     upgrades.any(|any| Upgrade::decode(any.value.as_slice()).is_ok_and(|plan| plan.name == name))
 }
 
-pub async fn pins(view: &NetworkView, modules: Modules<'_>) -> Finding {
-    let mars = &view.network()?.mars;
+pub async fn pins(mars: &Mars, modules: Modules<'_>) -> Finding {
+    let mars = &mars.network_file()?.mars;
     let contracts = mars.contracts.iter().map(|(name, contract)| (contract.code_id, name));
     let codes = mars.other.get("codes").and_then(Value::as_object).into_iter().flatten();
     let codes = codes.filter_map(|(name, code)| Some((code.get("code_id")?.as_u64()?, name)));

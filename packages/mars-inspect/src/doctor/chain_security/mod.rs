@@ -13,19 +13,17 @@ pub mod proposed;
 use cosmwasm_std::Uint128;
 use mars_client::chain::Chain;
 use mars_client::network::names::DAO;
-use mars_client::{Error, Kind};
+use mars_client::{Error, Kind, Mars};
 use mars_deploy::mars_chain::XMS;
 use mars_format::figures::{count, decimal, length, span};
-use mars_types::governance::{ConfigResponse, QueryMsg};
+use mars_format::refusal::Readable;
 
 use self::modules::Modules;
-use crate::query::ask;
-use crate::{InspectError, NetworkView};
 
 /// The check's result, or the problem it found.
 type Verdict = Result<String, String>;
 /// Fails if the chain could not be queried.
-type Finding = Result<Verdict, InspectError>;
+type Finding = Result<Verdict, Error>;
 
 const OVERRULE: &str = "who can overrule the DAO";
 /// The name of a check, and its token.
@@ -34,16 +32,16 @@ const COINS: [(&str, &str); 2] = [("USDM coins", "usdm"), ("XMS coins", "xms")];
 const SEPARATOR: &str = "; ";
 
 /// Returns the checks by name.
-pub async fn check(view: &NetworkView, chain: &Chain) -> Vec<(String, Verdict)> {
-    if !has_dao(view) {
+pub async fn check(mars: &Mars) -> Vec<(String, Verdict)> {
+    if !has_dao(mars) {
         return Vec::new();
     }
     let mut findings = Vec::new();
     for (name, token) in COINS {
-        let found = coins::check(view, Modules::today(chain), token).await;
+        let found = coins::check(mars, Modules::today(mars.chain()), token).await;
         findings.extend(found.transpose().map(|found| (name, found)));
     }
-    match of_chain(view, chain).await {
+    match of_chain(mars).await {
         Ok(found) => findings.extend(found),
         Err(failure) => findings.push((OVERRULE, Err(failure))),
     }
@@ -51,32 +49,32 @@ pub async fn check(view: &NetworkView, chain: &Chain) -> Vec<(String, Verdict)> 
     findings.into_iter().map(|(name, found)| (name.into(), verdict(found))).collect()
 }
 
-async fn of_chain(view: &NetworkView, chain: &Chain) -> Result<Vec<(&'static str, Finding)>, InspectError> {
-    if !is_mars_chain(chain).await? {
-        let found = if_supported(host(view, chain).await)?.unwrap_or_else(|| {
+async fn of_chain(mars: &Mars) -> Result<Vec<(&'static str, Finding)>, Error> {
+    if !is_mars_chain(mars.chain()).await? {
+        let found = if_supported(host(mars).await)?.unwrap_or_else(|| {
             "the validators and the wasm authority of this chain, which has its own kind of governance".into()
         });
         return Ok(vec![(OVERRULE, Ok(Ok(found)))]);
     }
-    let dao: ConfigResponse = ask(view, chain, DAO, &QueryMsg::Config {}).await?;
-    let modules = Modules::today(chain);
+    let dao = mars.governance().config().await?;
+    let modules = Modules::today(mars.chain());
     Ok(vec![
         ("chain parameters", governance::parameters(modules, &dao).await),
-        ("chain permissions", governance::permissions(view, modules).await),
-        ("chain fees", denial_of_service::fees(view, modules).await),
-        ("gas prices", gas_prices::check(view, chain).await),
+        ("chain permissions", governance::permissions(mars, modules).await),
+        ("chain fees", denial_of_service::fees(mars, modules).await),
+        ("gas prices", gas_prices::check(mars).await),
         ("chain messages", denial_of_service::messages(modules).await),
-        ("chain proposals", governance::proposals(view, chain).await),
-        ("chain upgrades", governance::upgrades(chain).await),
-        ("bond", consensus::bond(view, chain, &dao).await),
-        ("validators", consensus::validators(chain, dao.pace).await),
-        ("deployer's XMS", consensus::deployer(view, chain, &dao).await),
-        ("pinned codes", governance::pins(view, modules).await),
+        ("chain proposals", governance::proposals(mars).await),
+        ("chain upgrades", governance::upgrades(mars.chain()).await),
+        ("bond", consensus::bond(mars, &dao).await),
+        ("validators", consensus::validators(mars.chain(), dao.pace).await),
+        ("deployer's XMS", consensus::deployer(mars, &dao).await),
+        ("pinned codes", governance::pins(mars, modules).await),
     ])
 }
 
-fn has_dao(view: &NetworkView) -> bool {
-    view.network().is_ok_and(|network| network.contract(DAO).is_ok())
+fn has_dao(mars: &Mars) -> bool {
+    mars.network_file().is_ok_and(|network| network.contract(DAO).is_ok())
 }
 
 async fn is_mars_chain(chain: &Chain) -> Result<bool, Error> {
@@ -86,11 +84,11 @@ async fn is_mars_chain(chain: &Chain) -> Result<bool, Error> {
 
 /// Reports who controls a third-party chain. This is informational, since the protocol's operators cannot
 /// change it.
-async fn host(view: &NetworkView, chain: &Chain) -> Result<String, Error> {
-    let modules = Modules::today(chain);
+async fn host(mars: &Mars) -> Result<String, Error> {
+    let modules = Modules::today(mars.chain());
     let (denom, rules) = (modules.staking().await?.bond_denom, modules.rules().await?);
-    let stakes = consensus::Stakes::new(&chain.bonded_validators().await?);
-    let show = |amount: Uint128| view.show_coin(&denom, &amount.to_string());
+    let stakes = consensus::Stakes::new(&mars.chain().bonded_validators().await?);
+    let show = |amount: Uint128| mars.show_coin(&denom, &amount.to_string());
     let quorum = stakes.total().checked_mul_ceil(rules.quorum).unwrap_or(Uint128::MAX);
     // Chains before SDK 0.50 have no expedited proposals.
     let fastest = if rules.expedited_voting == 0 { rules.voting } else { rules.expedited_voting };

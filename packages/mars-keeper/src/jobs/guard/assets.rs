@@ -3,10 +3,10 @@
 use cosmwasm_std::Decimal;
 use mars_client::Result;
 use mars_types::oracle::{Source, SourceEntry};
-use mars_types::treasury::{AssetEntry, AssetsResponse, Level, QueryMsg};
+use mars_types::treasury::{AssetEntry, AssetsResponse, Level};
 
-use crate::jobs::View;
 use crate::markets::OwnPrice;
+use crate::tick::Tick;
 use crate::{feed, loans};
 
 /// An asset that the treasury accepts or holds or that secures a debt, with the oracle's source of its price.
@@ -16,11 +16,11 @@ pub struct Guarded {
     pub secures_debt: bool,
 }
 
-pub async fn query(view: View<'_>) -> Result<Vec<Guarded>> {
-    let sources = feed::sources(view).await?.sources;
-    let AssetsResponse { assets } = view.ask("treasury", &QueryMsg::Assets {}).await?;
+pub async fn query(tick: Tick<'_>) -> Result<Vec<Guarded>> {
+    let sources = feed::sources(tick).await?.sources;
+    let AssetsResponse { assets } = tick.treasury().assets().await?;
     // Broken loans must not blind the guard. It then assumes that every asset secures a debt.
-    let collateral = loans::securing_debt(view).await.ok();
+    let collateral = loans::securing_debt(tick).await.ok();
     let guarded = |entry: AssetEntry| Guarded {
         oracle: sources.iter().find(|source| source.asset == entry.asset).cloned(),
         secures_debt: collateral.as_ref().is_none_or(|all| all.contains(&entry.asset)),

@@ -9,21 +9,21 @@ use mars_types::Asset;
 use super::assets::Guarded;
 use crate::foreign;
 use crate::guard::{self, Danger};
-use crate::jobs::View;
+use crate::tick::Tick;
 
 /// A client that expires sooner counts as expired, seconds.
 const MIN_LIFE: u64 = 86_400;
 
 /// Reasons to pause, if the asset is such a coin.
-pub async fn dangers(view: View<'_>, asset: &Guarded) -> Result<Vec<Danger>> {
+pub async fn dangers(tick: Tick<'_>, asset: &Guarded) -> Result<Vec<Danger>> {
     let is_fixed = asset.fixed_price().is_some();
     let (base, client) = match &asset.entry.asset {
         Asset::Native(denom) if denom.starts_with("ibc/") && asset.is_trusted() => {
-            foreign::origin(view, denom).await?
+            foreign::origin(tick, denom).await?
         }
         _ => return Ok(vec![]),
     };
-    if is_alive(&client, view.now) {
+    if is_alive(&client, tick.now) {
         return Ok(vec![]);
     }
     let state = match client.is_active() {

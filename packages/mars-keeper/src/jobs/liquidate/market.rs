@@ -1,20 +1,20 @@
 //! What the keeper can do with the collateral that it takes.
 
 use cosmwasm_std::Uint128;
-use mars_client::Result;
-use mars_client::contracts::{pauses, pools};
+use mars_client::protocol::{pauses, pools};
 use mars_client::trade::route::{self, Goal};
-use mars_types::Asset;
+use mars_client::{Any, Result};
 use mars_types::swap::{self, PoolResponse, SwapReceipt};
-use mars_types::treasury::{self, AssetsResponse, MintReceipt};
+use mars_types::treasury::{self, MintReceipt};
+use mars_types::{Asset, Simulation};
 
 use super::payment::{DEADLINE, Payment, less_slippage};
 use super::sum;
-use crate::jobs::{Message, View};
+use crate::tick::Tick;
 
 /// The buyers of one asset.
 pub struct Market<'a> {
-    view: View<'a>,
+    tick: Tick<'a>,
     asset: Asset,
     usdm: Asset,
     pools: Vec<PoolResponse>,
@@ -25,20 +25,21 @@ pub struct Market<'a> {
 }
 
 pub struct Sale {
-    pub message: Message,
+    pub message: Any,
     /// At today's price, less slippage, in uusdm.
     pub min_out: Uint128,
 }
 
 impl<'a> Market<'a> {
-    pub async fn query(view: View<'a>, asset: &Asset, usdm: &Asset, has_company: bool) -> Result<Self> {
-        let pools = pools::known(view.chain, view.network, &[asset.clone().into()]).await?;
-        let pools = route::unpaused(&pools, &pools::pauses(view.chain, view.address("swap")?, &pools).await?);
-        let known: AssetsResponse = view.ask("treasury", &treasury::QueryMsg::Assets {}).await?;
-        let is_paused = pauses::is_asset_paused(view.chain, view.network, asset.clone().into()).await?;
+    pub async fn query(tick: Tick<'a>, asset: &Asset, usdm: &Asset, has_company: bool) -> Result<Self> {
+        let pools = pools::known(tick.mars, &[asset.clone().into()]).await?;
+        let pools =
+            route::unpaused(&pools, &pools::pauses(tick.chain(), tick.contract("swap")?, &pools).await?);
+        let known = tick.treasury().assets().await?;
+        let is_paused = pauses::is_asset_paused(tick.mars, asset.clone().into()).await?;
         let entry = known.assets.iter().find(|entry| entry.listed && entry.asset == *asset && !is_paused);
         let room = entry.map(|entry| entry.cap.saturating_sub(entry.held));
-        Ok(Self { view, asset: asset.clone(), usdm: usdm.clone(), pools, room, has_company })
+        Ok(Self { tick, asset: asset.clone(), usdm: usdm.clone(), pools, room, has_company })
     }
 
     /// Whether to keep collateral that cannot be sold now. A balance that does not cover the debt is saved for
@@ -62,18 +63,15 @@ impl<'a> Market<'a> {
 
     /// Minting with the asset or swapping it, whichever pays more USDM. The message demands no more than `enough`.
     async fn best_sale(&self, amount: Uint128, enough: Uint128) -> Result<Option<Sale>> {
-        let Self { view, asset, usdm, pools, .. } = self;
-        let (offer, deadline) = (|| asset.clone().into(), view.now.saturating_add(DEADLINE));
+        let Self { tick, asset, usdm, pools, .. } = self;
+        let (offer, deadline) = (|| asset.clone().into(), tick.now.saturating_add(DEADLINE));
         let mut sales = vec![];
         let mint = treasury::QueryMsg::SimulateMint { asset: offer(), amount, min_out: None, deadline: None };
-        if let Some(minted) = view.simulate::<MintReceipt>("treasury", &mint).await? {
+        if let Some(minted) = tick.ask::<Simulation<MintReceipt>>("treasury", &mint).await?.receipt {
             let min_out = less_slippage(minted.usdm);
             let hook =
                 treasury::Cw20HookMsg::Mint { min_out: min_out.min(enough), deadline, recipient: None };
-            sales.push(Sale {
-                message: Message::new("treasury", &hook)?.paying(asset, amount.u128()),
-                min_out,
-            });
+            sales.push(Sale { message: tick.pay("treasury", &hook, asset, amount.u128())?, min_out });
         }
         if let Some(best) = route::best(pools, &offer(), &usdm.clone().into(), Goal::Sell(amount.u128())) {
             let route = best.hops;
@@ -84,7 +82,7 @@ impl<'a> Market<'a> {
                 min_out: None,
                 deadline: None,
             };
-            if let Some(sold) = view.simulate::<SwapReceipt>("swap", &sell).await? {
+            if let Some(sold) = tick.ask::<Simulation<SwapReceipt>>("swap", &sell).await?.receipt {
                 let min_out = less_slippage(sold.ask.amount);
                 let hook = swap::Cw20HookMsg::Swap {
                     route,
@@ -93,10 +91,7 @@ impl<'a> Market<'a> {
                     recipient: None,
                     miner: None,
                 };
-                sales.push(Sale {
-                    message: Message::new("swap", &hook)?.paying(asset, amount.u128()),
-                    min_out,
-                });
+                sales.push(Sale { message: tick.pay("swap", &hook, asset, amount.u128())?, min_out });
             }
         }
         Ok(sales.into_iter().max_by_key(|sale| sale.min_out))

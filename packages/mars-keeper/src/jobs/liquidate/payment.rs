@@ -1,13 +1,13 @@
 //! What the keeper would pay for one loan.
 
 use cosmwasm_std::Uint128;
-use mars_client::Result;
+use mars_client::{Any, Result};
 use mars_math::bps_of_floor;
 use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::{Asset, RefusalCode, Simulation};
 
-use crate::jobs::{Message, View};
 use crate::loans::{CONTRACT, Troubled};
+use crate::tick::Tick;
 
 /// Time until a batch expires, seconds.
 pub const DEADLINE: u64 = 60;
@@ -35,7 +35,7 @@ pub enum Quote {
 
 impl Payment {
     /// The largest payment up to `max` that the contract accepts.
-    pub async fn quote(view: View<'_>, id: usize, troubled: Troubled, max: Uint128) -> Result<Quote> {
+    pub async fn quote(tick: Tick<'_>, id: usize, troubled: Troubled, max: Uint128) -> Result<Quote> {
         if troubled.collateral.value(troubled.loan.loan.collateral).is_none() {
             return Ok(Quote::Waits);
         }
@@ -45,13 +45,15 @@ impl Payment {
             borrower: troubled.loan.borrower.to_string(),
             usdm,
         };
-        let receipt = match view.ask::<Simulation<LiquidateReceipt>>(CONTRACT, &query(max)).await?.result() {
+        let receipt = match tick.ask::<Simulation<LiquidateReceipt>>(CONTRACT, &query(max)).await?.result() {
             Err(refusal) if matches!(refusal.code, RefusalCode::Healthy | RefusalCode::NotFound) => {
                 return Ok(Quote::Gone);
             }
             // A partial repayment must not leave dust.
             Err(refusal) if refusal.code == RefusalCode::TooSmall => {
-                view.simulate(CONTRACT, &query(max.saturating_sub(troubled.min_part))).await?
+                tick.ask::<Simulation<_>>(CONTRACT, &query(max.saturating_sub(troubled.min_part)))
+                    .await?
+                    .receipt
             }
             simulated => simulated.ok(),
         };
@@ -65,17 +67,17 @@ impl Payment {
         Ok(Quote::Pays(Box::new(Self { id, troubled, receipt, amount, min_taken, value })))
     }
 
-    pub fn message(&self, view: View<'_>, usdm: &Asset) -> Result<Message> {
+    pub fn message(&self, tick: Tick<'_>, usdm: &Asset) -> Result<Any> {
         let Troubled { date, loan, .. } = &self.troubled;
         let hook = Cw20HookMsg::Liquidate {
             date: *date,
             asset: loan.asset.clone().into(),
             borrower: loan.borrower.to_string(),
             min_taken: self.min_taken,
-            deadline: view.now.saturating_add(DEADLINE),
+            deadline: tick.now.saturating_add(DEADLINE),
             recipient: None,
         };
-        Ok(Message::new(CONTRACT, &hook)?.paying(usdm, self.amount.u128()))
+        tick.pay(CONTRACT, &hook, usdm, self.amount.u128())
     }
 
     /// A sound loan can wait until its bonus pays for a sale. Keeping its collateral sooner would tie up the USDM

@@ -5,6 +5,7 @@ use mars_types::fixed_income::{LiquidateReceipt, Loan, Params};
 
 use super::*;
 use crate::loans::tests::{btc, loan};
+use crate::tick::Call;
 
 /// Loans of so many USDM. Their collateral supports 4,800.
 fn series(debts: &[u128], start: u64) -> Series {

@@ -7,8 +7,8 @@ use mars_client::{Error, Result};
 use mars_types::Asset;
 
 use crate::config::PegConfig;
-use crate::jobs::asset_of;
 use crate::shared::usdm;
+use crate::tick::asset_of;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Token {

@@ -1,5 +1,6 @@
 use std::time::Duration;
 
+use mars_client::Mars;
 use mars_client::chain::Chain;
 use serde_json::{Value, json};
 use tokio::sync::mpsc::unbounded_channel;
@@ -9,6 +10,7 @@ use super::*;
 use crate::Watcher;
 use crate::alerts::Incidents;
 use crate::config::WatchConfig;
+use crate::tick::Tick;
 use crate::watcher::WATCH_PERIOD;
 
 /// The mock has no query for the light client's height, time or status, so no verdict can depend on them.
@@ -17,7 +19,7 @@ async fn verdicts_match_the_vectors() {
     for case in mock::vectors()["cases"].as_array().unwrap() {
         let network = mock::network(case).await;
         let chain = Chain::new(network.rpc().unwrap()).unwrap();
-        match escrow::check(&chain, &network, "ibc/AB").await.map(|verdict| verdict.figures) {
+        match escrow::check(&Mars::new(chain, network), "ibc/AB").await.map(|verdict| verdict.figures) {
             Ok(it) => assert_eq!(
                 json!([it.supply, it.escrow, it.counter, it.shortfall()]),
                 case["figures"],
@@ -32,7 +34,8 @@ async fn verdicts_match_the_vectors() {
 async fn probes_match_the_vectors() {
     for case in mock::vectors()["probes"].as_array().unwrap() {
         let network = mock::network(case).await;
-        let found = escrow::probe(&Chain::new(network.rpc().unwrap()).unwrap(), &network, "ibc/AB").await;
+        let found =
+            escrow::probe(&Mars::new(Chain::new(network.rpc().unwrap()).unwrap(), network), "ibc/AB").await;
         let verdict =
             found.freeze.as_ref().map_or("unchecked", |freeze| freeze.as_ref().map_or("none", |_| "frozen"));
         assert_eq!(case["freeze"], verdict, "{case}: {found:?}");
@@ -68,13 +71,9 @@ impl Rounds {
     async fn after(&mut self, seconds: u64, case: Value) -> Vec<String> {
         self.now += seconds;
         let network = &mock::network(&case).await;
-        let view = View {
-            chain: &Chain::new(network.rpc().unwrap()).unwrap(),
-            network,
-            debtors: &Default::default(),
-            now: self.now,
-        };
-        let found = self.escrows.alerts(view, &Metrics::new().unwrap(), &|_| {}).await.unwrap();
+        let mars = Mars::new(Chain::new(network.rpc().unwrap()).unwrap(), network.clone());
+        let tick = Tick::new(&mars, self.now);
+        let found = self.escrows.alerts(tick, &Metrics::new().unwrap(), &|_| {}).await.unwrap();
         self.incidents.update(self.now, Some(&found));
         let due = self.incidents.due(self.now);
         due.iter().for_each(|notice| self.incidents.delivered(notice, self.now));

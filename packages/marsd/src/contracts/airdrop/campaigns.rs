@@ -2,24 +2,22 @@
 
 use std::path::Path;
 
-use mars_client::chain::Chain;
-use mars_client::contracts::airdrop::{Entry, Published, Summary};
-use mars_client::contracts::list;
 use mars_client::io::text::quoted;
 use mars_client::network::names::AIRDROP;
+use mars_client::protocol::airdrop::{Entry, Published, Summary};
 use mars_types::airdrop::CampaignResponse;
 
 use crate::context::Context;
 use crate::failure::Failure;
 
-pub async fn campaigns(context: &Context, chain: &Chain) -> Result<Vec<CampaignResponse>, Failure> {
-    Ok(list::campaigns(chain, &context.network()?.contract(AIRDROP)?.address).await?)
+pub async fn campaigns(context: &Context) -> Result<Vec<CampaignResponse>, Failure> {
+    Ok(context.airdrop().all_campaigns().await?)
 }
 
 /// A published list for this network, all of whose proofs are valid.
 pub fn published(context: &Context, list: &Path) -> Result<(Summary, Vec<Entry>), Failure> {
     let published = Published::open(list)?;
-    let own = &context.network()?.contract(AIRDROP)?.address;
+    let own = context.contract(AIRDROP)?;
     if published.summary.contract != *own {
         let other = quoted(&published.summary.contract);
         return Err(Failure::config(format!("the list is for {other}, the airdrop contract is {own}")));

@@ -1,12 +1,11 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
 use mars_client::io::json::json_of;
 use mars_client::network::names::AIRDROP;
 use mars_types::airdrop::{CampaignsResponse, ClaimedResponse, QueryMsg};
 
 use super::campaigns::campaigns;
 use super::show::campaigns as table;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::output::Output;
@@ -29,21 +28,21 @@ pub enum Airdrop {
 }
 
 impl Airdrop {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Campaigns => {
-                let answer = CampaignsResponse { campaigns: campaigns(context, chain).await? };
+                let answer = CampaignsResponse { campaigns: campaigns(context).await? };
                 Ok(Output::new(json_of(&answer)?, table(context, &answer.campaigns)?))
             }
             Self::Claimed { label, indices } => {
                 let query = QueryMsg::Claimed { label, indices: indices.clone() };
-                let answer: ClaimedResponse = ask(context, chain, AIRDROP, &query).await?;
+                let answer: ClaimedResponse = context.ask(AIRDROP, &query).await?;
                 let rows = indices.iter().zip(&answer.claimed).map(|(index, claimed)| {
                     [index.to_string(), if *claimed { "claimed" } else { "-" }.into()]
                 });
                 Ok(Output::new(json_of(&answer)?, list(&[">place", "state"], rows)))
             }
-            Self::Contract(query) => query.run(context, chain, AIRDROP).await,
+            Self::Contract(query) => query.run(context, AIRDROP).await,
         }
     }
 }

@@ -1,8 +1,7 @@
 use mars_client::chain::Included;
-use mars_client::contracts::airdrop::Summary;
 use mars_client::io::json::json_of;
+use mars_client::protocol::airdrop::Summary;
 use mars_format::figures::{decimal, utc};
-use mars_inspect::view::token;
 use mars_types::airdrop::{CampaignResponse, ClaimReceipt};
 use mars_types::events;
 use serde_json::Value;
@@ -20,7 +19,7 @@ pub fn campaigns(context: &Context, campaigns: &[CampaignResponse]) -> Result<Ta
         rows.push([
             one_line(&campaign.label),
             decimal(campaign.leaves.into(), 0),
-            token(context, "xms", campaign.left)?,
+            context.show_token("xms", campaign.left)?,
             utc(campaign.start),
             utc(campaign.end),
             campaign.schedule.as_ref().map_or("immediately".into(), schedule),
@@ -59,7 +58,7 @@ fn one_line(label: &str) -> String {
 }
 
 pub fn claim_receipt(context: &Context, receipt: &ClaimReceipt) -> Result<Table, Failure> {
-    Ok(fields([(goes_to(receipt.vests), token(context, "xms", receipt.amount)?)]))
+    Ok(fields([(goes_to(receipt.vests), context.show_token("xms", receipt.amount)?)]))
 }
 
 pub fn airdropped(context: &Context, tx: &Included) -> Option<Output> {

@@ -1,10 +1,10 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use mars_client::contracts::airdrop::Published;
 use mars_client::io::json::json_of;
 use mars_client::io::moment::Moment;
 use mars_client::network::names::AIRDROP;
+use mars_client::protocol::airdrop::Published;
 use mars_types::airdrop::{ClaimReceipt, Cw20HookMsg, ExecuteMsg, QueryMsg};
 use mars_types::events;
 

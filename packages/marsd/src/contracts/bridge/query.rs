@@ -1,14 +1,13 @@
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
-use mars_client::contracts::list::PAGE;
 use mars_client::io::json::json_of;
 use mars_client::network::names::BRIDGE;
-use mars_types::bridge::{LanesResponse, OwedEntry, OwedResponse, QueryMsg};
+use mars_client::protocol::list::PAGE;
+use mars_types::bridge::{OwedEntry, OwedResponse, QueryMsg};
 
 use super::show::{lanes, owed};
+use crate::context::Context;
 use crate::context::assets::bridged;
-use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::input::page::Page;
@@ -30,16 +29,16 @@ pub enum Bridge {
 }
 
 impl Bridge {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Lanes => {
-                let answer: LanesResponse = ask(context, chain, BRIDGE, &QueryMsg::Lanes {}).await?;
+                let answer = context.bridge().lanes().await?;
                 Ok(Output::new(json_of(&answer)?, lanes(context, &answer.lanes)))
             }
             Self::Owed { token, page } => {
                 let (_, token) = bridged(context, &token)?;
                 let start_after = page.start_after.map(|owner| context.address(&owner)).transpose()?;
-                let contract = &context.network()?.contract(BRIDGE)?.address;
+                let contract = context.contract(BRIDGE)?;
                 let after = |last: Option<&OwedEntry>| QueryMsg::Owed {
                     token: token.clone(),
                     start_after: last.map(|last| last.owner.to_string()).or_else(|| start_after.clone()),
@@ -50,11 +49,11 @@ impl Bridge {
                     total = response.total;
                     response.owed
                 };
-                let (entries, more) = page.limit.list(chain, contract, after, entries).await?;
+                let (entries, more) = page.limit.list(context.chain(), contract, after, entries).await?;
                 let answer = OwedResponse { total, owed: entries };
                 Ok(Output::new(json_of(&answer)?, owed(context, &token, &answer)).with_more(more))
             }
-            Self::Contract(query) => query.run(context, chain, BRIDGE).await,
+            Self::Contract(query) => query.run(context, BRIDGE).await,
         }
     }
 }

@@ -1,11 +1,9 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
 use mars_client::io::json::json_of;
 use mars_client::network::names::COLLECTOR;
 use mars_format::figures::utc;
-use mars_types::collector::{QueryMsg, RoutesResponse};
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::output::Output;
@@ -22,10 +20,10 @@ pub enum Collector {
 }
 
 impl Collector {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Routes => {
-                let response: RoutesResponse = ask(context, chain, COLLECTOR, &QueryMsg::Routes {}).await?;
+                let response = context.collector().routes().await?;
                 let rows = response.routes.iter().map(|entry| {
                     let pools: Vec<String> = entry.route.iter().map(|hop| hop.pool.to_string()).collect();
                     let next = if entry.next_run == 0 { "now".into() } else { utc(entry.next_run) };
@@ -36,8 +34,8 @@ impl Collector {
                 rows.sort_unstable();
                 Ok(Output::new(json_of(&response)?, list(&["asset", "pools", "next run"], rows)))
             }
-            Self::Config => ContractQuery::Config.run(context, chain, COLLECTOR).await,
-            Self::Invariants => ContractQuery::Invariants.run(context, chain, COLLECTOR).await,
+            Self::Config => ContractQuery::Config.run(context, COLLECTOR).await,
+            Self::Invariants => ContractQuery::Invariants.run(context, COLLECTOR).await,
         }
     }
 }

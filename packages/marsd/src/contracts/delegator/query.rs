@@ -1,7 +1,7 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
-use mars_client::contracts::delegator::{all, ballots};
-use mars_client::contracts::list::PAGE;
+use mars_client::protocol::delegator::{all, ballots};
+use mars_client::protocol::list::PAGE;
 use mars_types::delegator::{ConfigResponse, DecisionResponse, DecisionsResponse, QueryMsg};
 
 use super::show::{State, decisions, details, overview};
@@ -29,18 +29,18 @@ pub enum Delegator {
 }
 
 impl Delegator {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::List => {
                 let mut states = Vec::new();
-                for delegator in all(chain, context.network()?).await? {
-                    states.push(state(chain, delegator.name, delegator.address).await?);
+                for delegator in all(context).await? {
+                    states.push(state(context.chain(), delegator.name, delegator.address).await?);
                 }
                 overview(context, &states)
             }
             Self::Show(name) => {
                 let address = context.delegator(&name.delegator).await?;
-                details(context, &state(chain, name.delegator, address).await?)
+                details(context, &state(context.chain(), name.delegator, address).await?)
             }
             Self::Decisions { name, start_before, limit } => {
                 let address = context.delegator(&name.delegator).await?;
@@ -48,8 +48,9 @@ impl Delegator {
                     start_before: last.map(|last| last.proposal).or(start_before),
                     limit: PAGE,
                 };
-                let (entries, more) =
-                    limit.list(chain, &address, after, |page: DecisionsResponse| page.decisions).await?;
+                let (entries, more) = limit
+                    .list(context.chain(), &address, after, |page: DecisionsResponse| page.decisions)
+                    .await?;
                 let answer = DecisionsResponse { decisions: entries };
                 Ok(decisions(&answer)?.with_more(more))
             }

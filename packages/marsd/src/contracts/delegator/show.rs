@@ -1,7 +1,7 @@
 //! Shows what delegators have staked, and how they vote.
 
-use mars_client::contracts::delegator::Ballot;
 use mars_client::io::json::json_of;
+use mars_client::protocol::delegator::Ballot;
 use mars_types::delegator::{
     ChainVote, ConfigResponse, DecisionsResponse, Delegation, HoldingsResponse, Venue,
 };

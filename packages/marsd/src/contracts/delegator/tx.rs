@@ -145,8 +145,7 @@ impl Delegator {
         };
         let address = context.delegator(&name.delegator).await?;
         let messages = vec![message::execute(tx.sender(context)?.as_ref(), &address, &msg, vec![])?];
-        submit(context, context.chain()?, &tx, Draft { messages, expected: None, receipt: Box::new(receipt) })
-            .await
+        submit(context, &tx, Draft { messages, expected: None, receipt: Box::new(receipt) }).await
     }
 }
 
@@ -154,7 +153,7 @@ impl Name {
     /// Parses an amount, which must be of the asset that this delegator stakes.
     async fn units(&self, context: &Context, amount: &str) -> Result<Uint128, Failure> {
         let address = context.delegator(&self.delegator).await?;
-        let config: ConfigResponse = context.chain()?.smart(&address, &QueryMsg::Config {}).await?;
+        let config: ConfigResponse = context.chain().smart(&address, &QueryMsg::Config {}).await?;
         amount_of_asset(context, amount, &config.asset.into())
     }
 }

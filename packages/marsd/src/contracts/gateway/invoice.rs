@@ -3,22 +3,21 @@
 use clap::Args;
 use cosmwasm_std::{HexBinary, Uint128};
 use mars_client::Error;
-use mars_client::chain::Chain;
 use mars_client::checkout::Details;
 use mars_client::checkout::invoice::SignedInvoice;
 use mars_client::network::Asset;
-use mars_client::network::names::{GATEWAY, PAYMENTS};
+use mars_client::network::names::PAYMENTS;
 use mars_client::trade::{Purpose, Quote, compare_gateway_payments, payment_action, trusted};
 use mars_format::figures::{amount_text, utc};
 use mars_format::percent::{Percent, SLIPPAGE, slippage};
 use mars_types::Simulation;
 use mars_types::gateway::{self, Order};
-use mars_types::payments::{MerchantResponse, PayReceipt, QueryMsg};
+use mars_types::payments::{PayReceipt, QueryMsg};
 use serde_json::json;
 
 use super::quote;
 use super::show::memo;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::payments::details::with_details;
 use crate::contracts::payments::shop_name;
 use crate::contracts::price;
@@ -46,8 +45,8 @@ pub struct PayMemo {
 }
 
 impl PayMemo {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
-        let signed = self.invoice(context, chain).await?;
+    pub async fn run(self, context: &Context) -> Outcome {
+        let signed = self.invoice(context).await?;
         let SignedInvoice { invoice, signature, .. } = signed.clone();
         let (signature, usdm) = (HexBinary::from(signature), quote::usdm(context)?);
         let query = QueryMsg::SimulatePay {
@@ -57,15 +56,14 @@ impl PayMemo {
             amount: invoice.usdm,
             route: vec![],
         };
-        let simulation: Simulation<PayReceipt> = ask(context, chain, PAYMENTS, &query).await?;
+        let simulation: Simulation<PayReceipt> = context.payments().query(&query).await?;
         let payout = simulation.result().map_err(Failure::would_refuse)?.payout;
         self.gift.payee(context, payout.as_str())?;
-        let shop: MerchantResponse =
-            ask(context, chain, PAYMENTS, &QueryMsg::Merchant { merchant: invoice.merchant }).await?;
+        let shop = context.payments().merchant(invoice.merchant).await?;
         let details = Details::verify(&self.link, &signed, &shop.details.keys)?;
 
         let asset = context.asset(&self.asset)?;
-        let quote = self.quote(context, chain, &asset, invoice.usdm).await?;
+        let quote = self.quote(context, &asset, invoice.usdm).await?;
         let (amount, change) =
             quote.as_ref().map_or((invoice.usdm, Uint128::zero()), |Quote { pays, offer, .. }| {
                 (pays.amount, offer.amount_of(&trusted((&usdm).into())).saturating_sub(invoice.usdm))
@@ -89,12 +87,11 @@ impl PayMemo {
     }
 
     /// The link's invoice, if this network's gateway can pay it.
-    async fn invoice(&self, context: &Context, chain: &Chain) -> Result<SignedInvoice, Failure> {
-        let gateway::PaymentsResponse { contract: payments } =
-            ask(context, chain, GATEWAY, &gateway::QueryMsg::Payments {}).await?;
-        let network = context.network()?;
+    async fn invoice(&self, context: &Context) -> Result<SignedInvoice, Failure> {
+        let gateway::PaymentsResponse { contract: payments } = context.gateway().payments().await?;
+        let network = context.network_file()?;
         let signed = SignedInvoice::parse(&self.link).map_err(|error| Failure::usage(error.to_string()))?;
-        if signed.chain_id != network.chain_id || signed.contract != network.contract(PAYMENTS)?.address {
+        if signed.chain_id != network.chain_id || signed.contract != context.contract(PAYMENTS)? {
             return Err(Failure::usage("the link is for another network"));
         }
         if payments.is_none_or(|payments| payments.as_str() != signed.contract) {
@@ -106,19 +103,12 @@ impl PayMemo {
     }
 
     /// The transfer of `coin` that yields `due`. USDM itself needs no quote.
-    async fn quote(
-        &self,
-        context: &Context,
-        chain: &Chain,
-        coin: &Asset,
-        due: Uint128,
-    ) -> Result<Option<Quote>, Failure> {
+    async fn quote(&self, context: &Context, coin: &Asset, due: Uint128) -> Result<Option<Quote>, Failure> {
         if coin.base == quote::usdm(context)?.base {
             return Ok(None);
         }
         context.subject.pays(coin);
-        let all =
-            compare_gateway_payments(chain, context.network()?, coin, due, self.slippage.fraction()).await?;
+        let all = compare_gateway_payments(context, coin, due, self.slippage.fraction()).await?;
         let goal = format!("pay this invoice with {}", coin.symbol);
         Ok(Some(price::choose(context, &all, &self.price.limits(Purpose::Payment), &goal)?.clone()))
     }

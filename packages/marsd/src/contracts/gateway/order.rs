@@ -53,27 +53,26 @@ impl OrderArgs {
     pub async fn order(
         &self,
         context: &Context,
-        chain: &Chain,
         owner: &str,
         pays: Amount,
         wanted: Asset,
     ) -> Result<(Order, Output), Failure> {
-        let quoted = &self.quote.quote(context, chain, pays, wanted, self.slippage).await?;
+        let quoted = &self.quote.quote(context, pays, wanted, self.slippage).await?;
         let asset = AssetUnchecked::from(&quoted.gets.asset);
-        if context.coins()?.denom(&asset).is_none() {
+        if context.coins().denom(&asset).is_none() {
             return Err(Failure::usage(format!(
                 "the gateway pays coins, and {} is only a token",
                 quoted.gets.asset.symbol
             )));
         }
-        let action = order_action(context.network()?, &quoted.quote, quoted.min_out)?;
+        let action = order_action(context.network_file()?, &quoted.quote, quoted.min_out)?;
         let now = context.now().await?;
         let deadline = self.deadline.after(now);
         if deadline < now {
             context.say_before_asking(format_args!("warning: the deadline, {}, has passed", utc(deadline)));
         }
         let owner = self.gift.holder(context, owner)?;
-        let forward = self.forward(context, chain, &owner, quoted).await?;
+        let forward = self.forward(context, &owner, quoted).await?;
         let order = Order { action, deadline, owner, forward };
         let terms = terms(context, &order, quoted);
         Ok((order, terms))
@@ -82,7 +81,6 @@ impl OrderArgs {
     async fn forward(
         &self,
         context: &Context,
-        chain: &Chain,
         owner: &str,
         quoted: &Quoted,
     ) -> Result<Option<Forward>, Failure> {
@@ -95,16 +93,16 @@ impl OrderArgs {
         };
         forward.check().map_err(|error| Failure::usage(error.to_string()))?;
         self.gift.on_remote_chain(receiver)?;
-        check_owner(context.network()?, owner, receiver)?;
+        check_owner(context.network_file()?, owner, receiver)?;
         // An IBC coin can arrive over only one channel. USDM can arrive over any.
-        let inbound = way_home(chain, &quoted.pays.asset).await;
+        let inbound = way_home(context.chain(), &quoted.pays.asset).await;
         if let Some(channel) = self.channel.as_ref().or(inbound.as_ref()) {
-            let client = chain.ibc_client(TRANSFER_PORT, channel).await?;
-            check_chain(Some(context.network()?), &client.chain_id, receiver)?;
+            let client = context.chain().ibc_client(TRANSFER_PORT, channel).await?;
+            check_chain(Some(context.network_file()?), &client.chain_id, receiver)?;
         } else {
             check_any_chain(receiver)?;
         }
-        if let Some(home) = way_home(chain, &quoted.gets.asset).await
+        if let Some(home) = way_home(context.chain(), &quoted.gets.asset).await
             && let Some(warning) = detour(&quoted.gets.asset.symbol, &home, self.channel.as_deref())
         {
             context.say_before_asking(warning);

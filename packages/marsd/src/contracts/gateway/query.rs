@@ -1,18 +1,16 @@
 //! Quotes orders for the gateway and writes their memos.
 
 use clap::{Args, Subcommand};
-use mars_client::chain::Chain;
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
 use mars_client::network::names::GATEWAY;
-use mars_types::gateway::{OutboxResponse, QueryMsg};
 
 use super::invoice::PayMemo;
 use super::order::OrderArgs;
 use super::quote::usdm;
 use super::show::{memo, outbox};
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 
@@ -59,32 +57,31 @@ pub struct MemoArgs {
 }
 
 impl Gateway {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         // Without a gateway, a quote would fail for reasons that do not name it.
-        context.network()?.contract(GATEWAY)?;
+        context.network_file()?.contract(GATEWAY)?;
         match self {
             Self::MintMemo { amount, memo } => {
-                memo.write(context, chain, context.amount(&amount)?, usdm(context)?).await
+                memo.write(context, context.amount(&amount)?, usdm(context)?).await
             }
             Self::SellMemo { amount, asset, memo } => {
-                memo.write(context, chain, of_token(context, &amount, "usdm")?, context.asset(&asset)?).await
+                memo.write(context, of_token(context, &amount, "usdm")?, context.asset(&asset)?).await
             }
-            Self::PayMemo(payment) => payment.run(context, chain).await,
+            Self::PayMemo(payment) => payment.run(context).await,
             Self::Outbox { owner } => {
-                let query = QueryMsg::Outbox { owner: context.address(&owner)? };
-                let found: OutboxResponse = ask(context, chain, GATEWAY, &query).await?;
-                Ok(outbox(context, &found, &context.coins_of(chain, found.address.as_str()).await?))
+                let found = context.gateway().outbox(context.address(&owner)?).await?;
+                Ok(outbox(context, &found, &context.coins_of(context.chain(), found.address.as_str()).await?))
             }
-            Self::Config => ContractQuery::Config.run(context, chain, GATEWAY).await,
-            Self::Ownership => ContractQuery::Ownership.run(context, chain, GATEWAY).await,
-            Self::Invariants => ContractQuery::Invariants.run(context, chain, GATEWAY).await,
+            Self::Config => ContractQuery::Config.run(context, GATEWAY).await,
+            Self::Ownership => ContractQuery::Ownership.run(context, GATEWAY).await,
+            Self::Invariants => ContractQuery::Invariants.run(context, GATEWAY).await,
         }
     }
 }
 
 impl MemoArgs {
-    async fn write(&self, context: &Context, chain: &Chain, pays: Amount, wanted: Asset) -> Outcome {
-        let (order, terms) = self.order.order(context, chain, &self.owner, pays, wanted).await?;
+    async fn write(&self, context: &Context, pays: Amount, wanted: Asset) -> Outcome {
+        let (order, terms) = self.order.order(context, &self.owner, pays, wanted).await?;
         memo(context, order, &terms)
     }
 }

@@ -2,7 +2,6 @@
 
 use clap::{Args, ValueEnum};
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
 use mars_client::trade::{Comparison, Limits, Purpose, Quote, Way, compare_orders, trusted};
@@ -53,14 +52,13 @@ impl From<WayArg> for Way {
 }
 
 pub fn usdm(context: &Context) -> Result<Asset, Failure> {
-    context.asset(&format!("cw20:{}", context.network()?.contract("usdm")?.address))
+    context.asset(&format!("cw20:{}", context.contract("usdm")?))
 }
 
 impl QuoteArgs {
     pub async fn quote(
         &self,
         context: &Context,
-        chain: &Chain,
         pays: Amount,
         asset: Asset,
         slippage: Percent,
@@ -73,8 +71,7 @@ impl QuoteArgs {
             .as_deref()
             .map(|text| amount_of_asset(context, text, &(&asset).into()))
             .transpose()?;
-        let all =
-            compare_orders(chain, context.network()?, &pays, &asset, limits.way, slippage.fraction()).await?;
+        let all = compare_orders(context, &pays, &asset, limits.way, slippage.fraction()).await?;
         advise(context, &all);
         let goal = format!("turn {pays} into {} through the gateway", asset.symbol);
         let quote = price::choose(context, &all, &limits, &goal)?.clone();

@@ -45,7 +45,7 @@ pub fn terms(context: &Context, order: &Order, quoted: &Quoted) -> Output {
 
 /// Adds the receiver and the memo below the terms, whose table would break their lines.
 pub fn memo(context: &Context, order: Order, terms: &Output) -> Outcome {
-    let receiver = &context.network()?.contract(GATEWAY)?.address;
+    let receiver = context.contract(GATEWAY)?;
     // Printing would escape the same characters, but not as JSON does.
     let memo = escape_json(&serde_json::to_string(&Memo::new(receiver, order)).map_err(Failure::internal)?);
     let text = format!(

@@ -2,12 +2,12 @@ use clap::{Args, Subcommand};
 use mars_client::Error;
 use mars_client::network::names::GATEWAY;
 use mars_client::tx::message;
-use mars_types::gateway::{ExecuteMsg, OutboxResponse, QueryMsg};
+use mars_types::gateway::{ExecuteMsg, OutboxResponse};
 use mars_types::{events, outbox};
 
 use super::order::OrderArgs;
 use super::show::withdrawn;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::standard::roles::Ownership;
 use crate::failure::{Failure, Outcome};
 use crate::receipt::event::show_moved;
@@ -87,12 +87,11 @@ impl Gateway {
 
 impl PlaceOrder {
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
-        let gateway = &context.network()?.contract(GATEWAY)?.address;
-        let (sender, chain, asset) =
-            (self.tx.sender(context)?, context.chain()?, context.asset(&self.asset)?);
+        let gateway = context.contract(GATEWAY)?;
+        let (sender, asset) = (self.tx.sender(context)?, context.asset(&self.asset)?);
         let pays = context.amount(amount)?;
         let owner = self.owner.as_deref().unwrap_or(sender.as_ref());
-        let (order, terms) = self.order.order(context, &chain, owner, pays.clone(), asset).await?;
+        let (order, terms) = self.order.order(context, owner, pays.clone(), asset).await?;
         let funds = vec![coin(context, &pays)?];
         let messages = vec![message::execute(sender.as_ref(), gateway, &ExecuteMsg::Order(order), funds)?];
         Ok(Draft { messages, expected: Some(terms), receipt: Box::new(show_moved::<events::GatewayOrder>) })
@@ -100,15 +99,14 @@ impl PlaceOrder {
 }
 
 async fn withdraw(context: &Context, tx: &TxArgs, owner: Option<String>, only: Option<String>) -> Outcome {
-    let (sender, chain) = (tx.sender(context)?, context.chain()?);
+    let sender = tx.sender(context)?;
     let owner = context.address(owner.as_deref().unwrap_or(sender.as_ref()))?;
     let only = only.map(|coin| context.denom(&coin)).transpose()?;
-    let OutboxResponse { owner, address, exists } =
-        ask(context, &chain, GATEWAY, &QueryMsg::Outbox { owner }).await?;
+    let OutboxResponse { owner, address, exists } = context.gateway().outbox(owner).await?;
     let mut messages = Vec::new();
     let coins = match &only {
-        Some(denom) => chain.balances_including(address.as_str(), || vec![denom.clone()]).await?,
-        None => context.coins_of(&chain, address.as_str()).await?,
+        Some(denom) => context.chain().balances_including(address.as_str(), || vec![denom.clone()]).await?,
+        None => context.coins_of(context.chain(), address.as_str()).await?,
     };
     for coin in coins {
         // Anyone can fill an outbox with worthless coins.
@@ -126,5 +124,5 @@ async fn withdraw(context: &Context, tx: &TxArgs, owner: Option<String>, only: O
         ))
         .into());
     }
-    submit(context, chain, tx, Draft { messages, expected: None, receipt: Box::new(withdrawn) }).await
+    submit(context, tx, Draft { messages, expected: None, receipt: Box::new(withdrawn) }).await
 }

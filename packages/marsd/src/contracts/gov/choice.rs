@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use mars_inspect::governance::open::latest_of;
+use mars_inspect::governance::latest::latest_of;
 use mars_types::governance::ProposalSummary;
 
 use crate::context::Context;

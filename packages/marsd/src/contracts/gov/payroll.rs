@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use mars_client::coins::Lookup;
-use mars_client::contracts::older;
 use mars_client::network::names::DAO;
 use mars_client::proposal::{Action, Proposal};
+use mars_client::protocol::older;
 use mars_client::table::Payment;
 use mars_types::AssetUnchecked;
 use serde_json::json;
@@ -18,10 +18,8 @@ use crate::output::Output;
 use crate::submit::payroll::arrives_as_coins;
 
 pub async fn template(context: &Context, path: &Path, args: &FundsArgs) -> Outcome {
-    let network = context.network()?;
-    let (dao, usdm) =
-        (&network.contract(DAO)?.address, AssetUnchecked::cw20(&network.contract("usdm")?.address));
-    let room = match (older::max_messages(&context.chain()?, dao).await?, args.sell_xms) {
+    let (dao, usdm) = (context.contract(DAO)?, AssetUnchecked::cw20(context.contract("usdm")?));
+    let room = match (older::max_messages(context.chain(), dao).await?, args.sell_xms) {
         (max, true) => (max.saturating_sub(1), "a proposal with a sale"),
         (max, false) => (max, "a proposal"),
     };

@@ -4,12 +4,11 @@ use std::path::Path;
 
 use cosmwasm_std::CosmosMsg;
 use mars_client::Error;
-use mars_client::chain::Chain;
-use mars_client::contracts::older;
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
 use mars_client::network::names::{DAO, FIXED_INCOME, ORACLE};
 use mars_client::proposal::{Action, Proposal, Simulated};
+use mars_client::protocol::older;
 use mars_client::tx::message;
 use mars_inspect::describe::payouts::{Payout, Summary};
 use mars_inspect::describe::{self, Description, conflicts, risks};
@@ -40,10 +39,9 @@ impl Propose {
                 context.say("note: check it first with marsd query gov chain-proposals --file FILE");
             }
         })?;
-        let chain = context.chain()?;
-        let dao = context.network()?.contract(DAO)?.address.clone();
-        self.require_room(&file, older::max_messages(&chain, &dao).await?)?;
-        let (messages, timelock) = messages_of(context, &chain, &file, &self.file).await?;
+        let dao = context.contract(DAO)?.to_string();
+        self.require_room(&file, older::max_messages(context.chain(), &dao).await?)?;
+        let (messages, timelock) = messages_of(context, &file, &self.file).await?;
         let payouts = Payout::all(context, &messages);
         for Payout { account, asset, amount } in payouts.iter().filter(|_| !self.allow_failing) {
             if lost_in_proposal(context, account).is_some() {
@@ -53,22 +51,22 @@ impl Propose {
             }
         }
         warn_of_partial_upgrade(context, &file).await?;
-        let mut warnings = risks::warnings(context, &chain, &messages).await;
+        let mut warnings = risks::warnings(context, &messages).await;
         warnings.extend(conflicts::repeated(context, &payouts).await?);
         warnings.iter().for_each(|warning| context.say_before_asking(format_args!("warning: {warning}")));
         // A mistake in the file is more useful to report than the DAO's refusal to weigh it.
-        let hurdles = Hurdles::query(context, &chain, &messages, timelock).await;
+        let hurdles = Hurdles::query(context, &messages, timelock).await;
         let executable = context.now().await?.saturating_add(hurdles.as_ref().map_or(0, Hurdles::duration));
         let mut descriptions = describe::messages(context, &messages, Some(executable)).await?;
         self.refuse_unknown_fields(&descriptions)?;
         conflicts::warn(context, None, &mut descriptions).await;
-        let dry_run = simulate(context, &chain, &messages).await?;
+        let dry_run = simulate(context, &messages).await?;
         if dry_run.outcome != Simulated::Succeeds && !self.allow_failing {
             return Err(self.malformed(&descriptions).unwrap_or(Failure::Proposal(Box::new(dry_run))));
         }
         let (hurdles, sender) = (hurdles?, self.tx.sender(context)?);
-        let power = hurdles::power(context, &chain, sender.as_ref()).await.ok();
-        let payouts = Summary::of(Some(&chain), &payouts).await?;
+        let power = hurdles::power(context, sender.as_ref()).await.ok();
+        let payouts = Summary::of(Some(context.chain()), &payouts).await?;
         let facts = format!("{}{}", payouts.text(context), hurdles.text(context, power)?);
         let expected = expected(descriptions, &hurdles, &facts, &dry_run.text)
             .with_field("payments", json!(payouts))
@@ -88,7 +86,7 @@ impl Propose {
         };
         let message = message::execute(sender.as_ref(), &dao, &propose, vec![])?;
         let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(proposed) };
-        submit(context, chain, &self.tx, draft).await
+        submit(context, &self.tx, draft).await
     }
 
     fn require_room(&self, file: &Proposal, max: usize) -> Result<(), Failure> {
@@ -135,7 +133,6 @@ impl Propose {
 /// The messages of the proposal file at `path`, and their timelock.
 pub async fn messages_of(
     context: &Context,
-    chain: &Chain,
     file: &Proposal,
     path: &Path,
 ) -> Result<(Vec<CosmosMsg>, Option<TimelockResponse>), Error> {
@@ -146,7 +143,7 @@ pub async fn messages_of(
         _ => None,
     };
     context.subject.configures(file.messages.iter().filter_map(target).collect());
-    file.for_dao(chain, &names(context), context.assets()).await.map_err(|error| match error {
+    file.for_dao(context.chain(), &names(context), context.assets()).await.map_err(|error| match error {
         Error::Amount(error) => Error::Usage(format!("{}: an amount to send: {error}", path.display())),
         other => other.located(path.display()),
     })
@@ -167,10 +164,10 @@ async fn warn_of_partial_upgrade(context: &Context, file: &Proposal) -> Result<(
             matches!(action, Action::Migrate { contract, .. } if context.address(contract).ok() == context.address(name).ok())
         })
     };
-    if let Ok(loans) = context.network()?.contract(FIXED_INCOME)
+    if let Ok(loans) = context.network_file()?.contract(FIXED_INCOME)
         && migrates(ORACLE)
         && !migrates(FIXED_INCOME)
-        && older::loans_rely_on_their_oracle(&context.chain()?, &loans.address).await?
+        && older::loans_rely_on_their_oracle(context.chain(), &loans.address).await?
     {
         context.say(
             "warning: migrate fixed-income in the same proposal as the oracle; \

@@ -2,32 +2,28 @@ use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
-use mars_client::contracts::list::{PAGE, proposals};
 use mars_client::io::json::json_of;
 use mars_client::network::names::DAO;
+use mars_client::protocol::governance::is_open;
+use mars_client::protocol::list::PAGE;
 use mars_format::figures::utc;
 use mars_format::tx_file;
 use mars_inspect::describe::chain_proposal::{self, Review};
 use mars_inspect::describe::text::{block_quote, one_line};
 use mars_inspect::describe::{self, risks};
 use mars_inspect::governance::hurdles::timelock_text;
-use mars_inspect::governance::open::is_open;
 use mars_inspect::governance::simulation::simulate_today;
 use mars_inspect::governance::standing::Standing;
 use mars_inspect::payments::{self, Execution};
-use mars_inspect::view::token;
 use mars_types::governance::{
-    Ballot, ProposalsResponse, QueryMsg, ReceiptsResponse, Status, Tally, VoteResponse, VotesResponse,
-    WeightResponse,
+    Ballot, ProposalsResponse, QueryMsg, Status, Tally, VoteResponse, VotesResponse,
 };
-use mars_types::voting::VotingPowerResponse;
 use serde_json::json;
 
 use super::rehearse::{self, Rehearse};
 use super::show::{in_lines, numbered, row};
 use super::status;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
@@ -103,14 +99,13 @@ pub enum Gov {
 }
 
 impl Gov {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Proposals { start_before, status, limit } => {
-                let (dao, ids) =
-                    (&context.network()?.contract(DAO)?.address, 1..start_before.unwrap_or(u64::MAX));
+                let (dao, ids) = (context.contract(DAO)?, 1..start_before.unwrap_or(u64::MAX));
                 // The contract has no index by state.
                 let to_read = if status.is_empty() { limit.to_read() } else { usize::MAX };
-                let mut found = proposals(chain, dao, ids, to_read).await?;
+                let mut found = context.governance().newest(ids, to_read).await?;
                 found.retain(|it| {
                     status.is_empty() || status.iter().any(|states| states.contains(&it.status))
                 });
@@ -121,39 +116,38 @@ impl Gov {
                 let table = list(&[">id", "state", "title", ">for", ">against", ">needs", "until"], rows);
                 Ok(Output::new(json_of(&answer)?, table).with_more(more))
             }
-            Self::Proposal { proposal } => show_proposal(context, chain, proposal).await,
-            Self::Rehearse(rehearse) => rehearse.run(context, chain).await,
-            Self::ChainProposals { file: None } => chain_proposals(context, chain).await,
-            Self::ChainProposals { file: Some(file) } => chain_draft(context, chain, &file).await,
+            Self::Proposal { proposal } => show_proposal(context, proposal).await,
+            Self::Rehearse(rehearse) => rehearse.run(context).await,
+            Self::ChainProposals { file: None } => chain_proposals(context).await,
+            Self::ChainProposals { file: Some(file) } => chain_draft(context, &file).await,
             Self::Vote { proposal, voter } => {
                 let query = QueryMsg::Vote { proposal, voter: context.address(&voter)? };
-                let answer: VoteResponse = ask(context, chain, DAO, &query).await?;
+                let answer: VoteResponse = context.governance().query(&query).await?;
                 let text = match &answer.vote {
-                    Some(vote) => format!("{} with {}", vote.choice, token(context, "xms", vote.power)?),
+                    Some(vote) => format!("{} with {}", vote.choice, context.show_token("xms", vote.power)?),
                     None => "has not voted".into(),
                 };
                 Ok(Output::new(json_of(&answer)?, text))
             }
             Self::Votes { proposal, start_after, limit } => {
-                let contract = &context.network()?.contract(DAO)?.address;
+                let contract = context.contract(DAO)?;
                 let after = |last: Option<&Ballot>| QueryMsg::Votes {
                     proposal,
                     start_after: last.map(|last| last.voter.to_string()).or_else(|| start_after.clone()),
                     limit: PAGE,
                 };
                 let (entries, more) =
-                    limit.list(chain, contract, after, |page: VotesResponse| page.votes).await?;
+                    limit.list(context.chain(), contract, after, |page: VotesResponse| page.votes).await?;
                 let answer = VotesResponse { votes: entries };
                 let rows = answer.votes.iter().map(|vote| -> Result<_, Failure> {
-                    let power = token(context, "xms", vote.power)?;
+                    let power = context.show_token("xms", vote.power)?;
                     Ok([vote.voter.to_string(), vote.choice.to_string(), power])
                 });
                 let rows: Vec<_> = rows.collect::<Result<_, _>>()?;
                 Ok(Output::new(json_of(&answer)?, list(&["voter", "vote", ">power"], rows)).with_more(more))
             }
             Self::Receipts { proposal } => {
-                let answer: ReceiptsResponse =
-                    ask(context, chain, DAO, &QueryMsg::Receipts { proposal }).await?;
+                let answer = context.governance().receipts(proposal).await?;
                 let rows = answer.receipts.iter().map(|receipt| {
                     let data = receipt.data.as_ref().map_or("-".into(), ToString::to_string);
                     [receipt.message.to_string(), "done".into(), data]
@@ -161,31 +155,29 @@ impl Gov {
                 Ok(Output::new(json_of(&answer)?, list(&[">message", "result", "data"], rows)))
             }
             Self::Power { account, after_block } => {
-                let query = QueryMsg::Power { address: context.address(&account)?, height: after_block };
-                let answer: VotingPowerResponse = ask(context, chain, DAO, &query).await?;
-                Ok(Output::new(json_of(&answer)?, token(context, "xms", answer.power)?))
+                let answer = context.governance().power(context.address(&account)?, after_block).await?;
+                Ok(Output::new(json_of(&answer)?, context.show_token("xms", answer.power)?))
             }
-            Self::Config => ContractQuery::Config.run(context, chain, DAO).await,
-            Self::Invariants => ContractQuery::Invariants.run(context, chain, DAO).await,
+            Self::Config => ContractQuery::Config.run(context, DAO).await,
+            Self::Invariants => ContractQuery::Invariants.run(context, DAO).await,
         }
     }
 }
 
-async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outcome {
-    let standing = Standing::query(context, chain, proposal).await?;
+async fn show_proposal(context: &Context, proposal: u64) -> Outcome {
+    let standing = Standing::query(context, proposal).await?;
     let (descriptions, explanation) =
         (describe::proposal(context, &standing).await?, standing.explain(context)?);
     let Standing { proposal: answer, circulating, timelock } = standing;
-    let weight: WeightResponse =
-        ask(context, chain, DAO, &QueryMsg::Weight { messages: answer.messages.clone() }).await?;
+    let weight = context.governance().weight(answer.messages.clone()).await?;
     let legend = describe::legend(&descriptions);
     let actions = numbered(descriptions, &weight);
     let warnings = match is_open(answer.status) {
-        true => risks::warnings(context, chain, &answer.messages).await,
+        true => risks::warnings(context, &answer.messages).await,
         false => Vec::new(),
     };
     let Tally { votes_for, against, abstain } = answer.tally;
-    let xms = |value: Uint128| token(context, "xms", value);
+    let xms = |value: Uint128| context.show_token("xms", value);
     let mut rows = vec![
         ("proposal", format!("{} {}", answer.proposal, one_line(&answer.title))),
         ("state", answer.status.to_string()),
@@ -213,13 +205,13 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
         rows.push(("proposer's simulation", one_line(dry_run)));
     }
     let is_upcoming = is_open(answer.status) && !answer.messages.is_empty();
-    let simulation = match is_upcoming && chain.pinned_height().is_none() {
-        true => Some(simulate_today(context, chain, &answer.messages).await),
+    let simulation = match is_upcoming && context.chain().pinned_height().is_none() {
+        true => Some(simulate_today(context, &answer.messages).await),
         false => None,
     };
     rows.extend(simulation.iter().map(|text| ("today's simulation", one_line(text))));
     let execution = match answer.status {
-        Status::Executed => Some(Execution::find(context, chain, proposal).await),
+        Status::Executed => Some(Execution::find(context, proposal).await),
         _ => None,
     };
     let mut paid = String::new();
@@ -257,9 +249,9 @@ async fn show_proposal(context: &Context, chain: &Chain, proposal: u64) -> Outco
     Ok(Output::new(json, text))
 }
 
-async fn chain_draft(context: &Context, chain: &Chain, file: &Path) -> Outcome {
+async fn chain_draft(context: &Context, file: &Path) -> Outcome {
     let proposal = tx_file::proposal::load(file, context.prefix())?;
-    let review = chain_proposal::review(context, chain, &proposal, Some(context.now().await?)).await;
+    let review = chain_proposal::review(context, &proposal, Some(context.now().await?)).await;
     let Review { description: found, obstacles, untried } = &review;
     let json = json!({"would_do": found.details, "warnings": found.warnings, "obstacles": obstacles,
         "untried": untried});
@@ -270,11 +262,11 @@ async fn chain_draft(context: &Context, chain: &Chain, file: &Path) -> Outcome {
     }
 }
 
-async fn chain_proposals(context: &Context, chain: &Chain) -> Outcome {
+async fn chain_proposals(context: &Context) -> Outcome {
     let (now, mut entries, mut texts) = (context.now().await?, Vec::new(), Vec::new());
-    for proposal in chain.open_proposals().await? {
+    for proposal in context.chain().open_proposals().await? {
         let Review { description: found, obstacles, untried } =
-            chain_proposal::review(context, chain, &proposal, Some(now)).await;
+            chain_proposal::review(context, &proposal, Some(now)).await;
         texts.push(format!(
             "{found}\nthe bond's vote: marsd query delegator show bond\nto change it: marsd tx gov template delegator-vote {}",
             proposal.id

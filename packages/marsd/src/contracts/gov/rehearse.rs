@@ -3,11 +3,10 @@
 use std::path::Path;
 
 use clap::Args;
-use mars_client::chain::Chain;
+use mars_client::Error;
 use mars_client::io::json::json_of;
 use mars_client::proposal::Proposal;
 use mars_deploy::releases::VERSION;
-use mars_inspect::InspectError;
 use mars_rehearsal::{Candidate, Download, Report, download, rehearse};
 
 use super::propose::messages_of;
@@ -34,26 +33,27 @@ pub fn advice(proposal: impl std::fmt::Display) -> String {
 }
 
 impl Rehearse {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
-        let chain_id = context.checked_status(chain).await?.chain_id;
-        let live = &download::pinned(chain).await?;
-        let explained = |error| download::explained(live, error);
+    pub async fn run(self, context: &Context) -> Outcome {
+        let chain_id = context.checked_status().await?.chain_id;
+        let context = &context.on(download::pinned(context.chain()).await?);
+        let explained = |error| download::explained(context.chain(), error);
         let progress = &|text: &str| context.say(text);
-        let candidate = self.candidate(context, live).await.map_err(explained)?;
-        let download = Download::of(context, live, &candidate.messages, progress).await.map_err(explained)?;
+        let candidate = self.candidate(context).await.map_err(explained)?;
+        let download = Download::of(context, &candidate.messages, progress).await.map_err(explained)?;
         self.consent(context, &download.unreleased_codes())?;
-        let report =
-            rehearse(context, live, chain_id, candidate, &download, progress).await.map_err(explained)?;
+        let report = rehearse(context, &context.subject, chain_id, candidate, &download, progress)
+            .await
+            .map_err(explained)?;
         self.outcome(context, &report)
     }
 
-    async fn candidate(&self, context: &Context, live: &Chain) -> Result<Candidate, InspectError> {
+    async fn candidate(&self, context: &Context) -> Result<Candidate, Error> {
         if let Ok(id) = self.proposal.trim().parse() {
-            return Candidate::submitted(context, live, id).await;
+            return Candidate::submitted(context, id).await;
         }
         let path = Path::new(&self.proposal);
         let file = Proposal::load(path)?;
-        let (messages, _) = messages_of(context, live, &file, path).await?;
+        let (messages, _) = messages_of(context, &file, path).await?;
         Ok(Candidate { id: None, title: file.title, messages })
     }
 

@@ -43,9 +43,7 @@ impl Sale {
         let slippage = args.slippage.unwrap_or(SLIPPAGE);
         let today = slippage.above(minimum.value);
         let (offer, ask) = ((&xms).into(), usdm.into());
-        let quote =
-            trade::quote_swap(&context.chain()?, context.network()?, &offer, &ask, Goal::Buy(today.u128()))
-                .await?;
+        let quote = trade::quote_swap(context, &offer, &ask, Goal::Buy(today.u128())).await?;
         let [least, today] = [minimum.value, today].map(|value| amount_text(value, usdm));
         let no_route = || Failure::usage(format!("the pools cannot pay {today} for XMS"));
         let quote = quote.ok_or_else(no_route)?;

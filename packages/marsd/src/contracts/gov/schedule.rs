@@ -4,14 +4,13 @@
 use std::fmt::Display;
 use std::time::Duration;
 
-use mars_client::network::names::DAO;
 use mars_format::figures::{grouped, span, utc};
 use mars_inspect::governance::standing::step_command;
-use mars_types::governance::{ProposalResponse, QueryMsg, Status, TIMELOCK_BLOCKS};
+use mars_types::governance::{ProposalResponse, Status, TIMELOCK_BLOCKS};
 use mars_types::{Refusal, RefusalCode};
 use tokio::time::{Instant, sleep};
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::Failure;
 use crate::submit::flags::TxArgs;
 
@@ -45,13 +44,12 @@ impl Step {
         if !wait && !tx.flags.simulates() {
             return Ok(());
         }
-        let chain = context.chain()?;
         let (mut since, mut height) = (Instant::now(), 0);
         let mut timeout: Option<Duration> = None;
         loop {
             // Read first, so that the proposal's status is not older than this time.
             let now = context.now().await?;
-            let found: ProposalResponse = ask(context, &chain, DAO, &QueryMsg::Proposal { proposal }).await?;
+            let found = context.governance().proposal(proposal).await?;
             let Some(too_early) = self.too_early(&found) else {
                 return Ok(());
             };
@@ -83,7 +81,7 @@ impl Step {
             }
             // Nobody knows how long the blocks take, so each new one restarts the timeout.
             if lacks_blocks {
-                let latest = chain.status().await?.height;
+                let latest = context.chain().status().await?.height;
                 if latest > height {
                     (since, height) = (Instant::now(), latest);
                     timeout = timeout.map(|_| tx.flags.timeout);

@@ -4,7 +4,6 @@ use mars_client::chain::Included;
 use mars_format::figures::{span, utc};
 use mars_inspect::describe::Description;
 use mars_inspect::describe::text::one_line;
-use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::governance::{ProposalSummary, WeightResponse};
 
@@ -20,9 +19,9 @@ pub fn row(context: &Context, proposal: &ProposalSummary) -> Result<[String; 7],
         proposal.proposal.to_string(),
         proposal.status.to_string(),
         one_line(&proposal.title),
-        token(context, "xms", proposal.tally.votes_for)?,
-        token(context, "xms", proposal.tally.against)?,
-        token(context, "xms", proposal.quorum)?,
+        context.show_token("xms", proposal.tally.votes_for)?,
+        context.show_token("xms", proposal.tally.against)?,
+        context.show_token("xms", proposal.quorum)?,
         utc(proposal.eta.unwrap_or(proposal.ends)),
     ])
 }

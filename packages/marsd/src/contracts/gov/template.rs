@@ -2,22 +2,22 @@
 
 use clap::ValueEnum;
 use mars_client::Error;
-use mars_client::contracts::decode::Form;
-use mars_client::contracts::{guardian, older};
-use mars_client::network::names::{COLLECTOR, DAO, TREASURY};
+use mars_client::network::names::{DAO, TREASURY};
 use mars_client::proposal::{Action, Proposal, TEMPLATES, Units, current_params};
+use mars_client::protocol::decode::Form;
+use mars_client::protocol::{guardian, older};
 use mars_inspect::describe::parameters::Parameter;
 use mars_inspect::describe::settings::at;
 use mars_inspect::describe::values::leaves;
 use mars_inspect::oracle::reports::sources;
 use mars_types::AssetUnchecked;
-use mars_types::collector::{QueryMsg, RoutesResponse};
+use mars_types::collector::RoutesResponse;
 use serde_json::{Value, json};
 
 use super::args::{FundsArgs, Kind, SaleArgs};
 use super::propose::names;
 use super::{payroll, sale};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::{hyperlane, membership};
 use crate::cosmos::ibc::origin::direct_origin;
 use crate::cosmos::ibc::show::client;
@@ -86,9 +86,8 @@ pub fn in_units(context: &Context, contract: &str, form: Form, message: &Value) 
 }
 
 async fn with_coin(context: &Context, denom: &str) -> Outcome {
-    let chain = context.chain()?;
-    let (found, origin) = direct_origin(&chain, denom).await?;
-    let now = chain.status().await?.block_time;
+    let (found, origin) = direct_origin(context.chain(), denom).await?;
+    let now = context.chain().status().await?.block_time;
     let template = blank(Kind::ForeignAsset)?;
     let text = template.text().replace(&format!("ibc/{}", "0".repeat(64)), denom);
     Ok(Output::plain(format!("# {}, over {}\n{text}", found.base, client(&origin, now))))
@@ -96,7 +95,7 @@ async fn with_coin(context: &Context, denom: &str) -> Outcome {
 
 async fn paid_in(context: &Context, name: &str) -> Outcome {
     let asset = context.asset_id(name)?;
-    let RoutesResponse { routes } = ask(context, &context.chain()?, COLLECTOR, &QueryMsg::Routes {}).await?;
+    let RoutesResponse { routes } = context.collector().routes().await?;
     if routes.into_iter().all(|route| AssetUnchecked::from(route.asset) != asset) {
         return Err(Failure::usage(format!(
             "the collector has no route from {name} to XMS, so stakers would get nothing"
@@ -109,7 +108,7 @@ async fn paid_in(context: &Context, name: &str) -> Outcome {
 /// Gives the feeders of the added asset to the one coin whose price is fixed.
 async fn with_backing(context: &Context, name: &str) -> Outcome {
     let added = context.asset_id(name)?;
-    let sources = sources(context, &context.chain()?).await?.sources;
+    let sources = sources(context).await?.sources;
     let fixed: Vec<_> = sources.iter().filter(|entry| entry.source.is_fixed()).collect();
     let [coin] = fixed.as_slice() else {
         return Err(Failure::usage(format!(
@@ -139,7 +138,7 @@ async fn with_backing(context: &Context, name: &str) -> Outcome {
 /// The guardian's template, with its first message repeated for this network's contracts.
 async fn for_guarded_contracts(context: &Context) -> Outcome {
     const START: &str = "\n[[messages]]\n";
-    let (template, network) = (blank(Kind::Guardian)?, context.network()?);
+    let (template, network) = (blank(Kind::Guardian)?, context.network_file()?);
     let mut parts = template.text().split(START);
     let (head, message) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
     let guarded = guardian::contracts().filter(|name| network.contract(name).is_ok()).map(|name| (name, ()));
@@ -150,11 +149,11 @@ async fn for_guarded_contracts(context: &Context) -> Outcome {
 
 /// Leaves out the contracts that have this guardian already, so a second run covers those that did not fit.
 async fn with_guardian(context: &Context, address: &str) -> Outcome {
-    let (chain, network, now) = (context.chain()?, context.network()?, context.now().await?);
+    let (network, now) = (context.network_file()?, context.now().await?);
     let mut sunsets = vec![];
     for name in guardian::contracts() {
         let Ok(contract) = network.contract(name) else { continue };
-        let old = guardian::query(&chain, &contract.address).await?;
+        let old = guardian::query(context.chain(), &contract.address).await?;
         sunsets.extend(
             old.filter(|old| old.address != address && now < old.sunset).map(|old| (name, old.sunset)),
         );
@@ -180,12 +179,11 @@ async fn next_replacements<T>(
     context: &Context,
     contracts: Vec<(&'static str, T)>,
 ) -> Result<(Vec<(&'static str, T)>, String), Failure> {
-    let (chain, network) = (context.chain()?, context.network()?);
-    let dao = &network.contract(DAO)?.address;
-    let max = older::max_messages(&chain, dao).await?;
+    let dao = context.contract(DAO)?;
+    let max = older::max_messages(context.chain(), dao).await?;
     let (mut next, mut rest) = (vec![], vec![]);
     for (name, detail) in contracts {
-        if !guardian::is_replaced_beyond_veto(&chain, dao, &network.contract(name)?.address).await? {
+        if !guardian::is_replaced_beyond_veto(context.chain(), dao, context.contract(name)?).await? {
             context.warn(format!(
                 "{name} is left out: until the MarsDAO registers it, including it would allow a veto"
             ));
@@ -212,8 +210,7 @@ pub fn blank(kind: Kind) -> Outcome {
 }
 
 async fn with_params(context: &Context, contract: &str) -> Outcome {
-    let mut params =
-        current_params(&context.chain()?, &context.network()?.contract(contract)?.address).await?;
+    let mut params = current_params(context.chain(), context.contract(contract)?).await?;
     let describe = |name: &str| Parameter::find(contract, &format!("params.{name}"));
     if let Some(fields) = params.as_object_mut() {
         fields.retain(|name, _| !describe(name).is_some_and(Parameter::is_unused));

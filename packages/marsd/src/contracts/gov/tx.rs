@@ -1,8 +1,8 @@
 use mars_client::Error;
 use mars_client::chain::Included;
 use mars_client::network::names::DAO;
+use mars_client::protocol::governance::is_open;
 use mars_inspect::describe::{self, risks};
-use mars_inspect::governance::open::is_open;
 use mars_inspect::governance::standing::Standing;
 use mars_types::governance::ExecuteMsg;
 use mars_types::{RefusalCode, events};
@@ -99,7 +99,7 @@ async fn explain_status(context: &Context, id: u64, failure: &Failure) -> Option
     let Failure::Client(error) = failure else { return None };
     let Error::Rejected(refused) = error.as_ref() else { return None };
     let refusal = refused.refusal().filter(|refusal| refusal.code == RefusalCode::WrongStatus)?;
-    let standing = Standing::query(context, &context.chain().ok()?, id).await.ok()?;
+    let standing = Standing::query(context, id).await.ok()?;
     Some(Failure::WouldRefuse { refusal: Box::new(refusal), advice: standing.explain(context).ok() })
 }
 
@@ -121,8 +121,8 @@ async fn warn(context: &Context, proposal: u64, tx: &TxArgs) {
 }
 
 async fn remarks(context: &Context, proposal: u64) -> Result<Vec<String>, Failure> {
-    let (chain, mut remarks) = (context.chain()?, Vec::new());
-    let standing = Standing::query(context, &chain, proposal).await?;
+    let mut remarks = Vec::new();
+    let standing = Standing::query(context, proposal).await?;
     if !is_open(standing.proposal.status) {
         return Ok(remarks);
     }
@@ -130,7 +130,7 @@ async fn remarks(context: &Context, proposal: u64) -> Result<Vec<String>, Failur
         remarks.extend(description.details.iter().map(|text| format!("message {number} is about {text}")));
         remarks.extend(description.warnings.iter().map(|text| format!("warning: message {number}: {text}")));
     }
-    let risks = risks::warnings(context, &chain, &standing.proposal.messages).await;
+    let risks = risks::warnings(context, &standing.proposal.messages).await;
     remarks.extend(risks.iter().map(|risk| format!("warning: {risk}")));
     Ok(remarks)
 }

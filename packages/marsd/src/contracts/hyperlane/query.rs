@@ -1,5 +1,4 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
 use mars_client::interchain::hyperlane;
 use mars_client::network::names::HYPERLANE;
 
@@ -31,20 +30,20 @@ pub enum Hyperlane {
 }
 
 impl Hyperlane {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
-        let contract = hyperlane::Hyperlane::query(chain, context.network()?);
+    pub async fn run(self, context: &Context) -> Outcome {
+        let contract = hyperlane::Hyperlane::query(context);
         match self {
             Self::Routes => show::routes(context, &contract.await?),
             Self::Quote { amount, to } => {
                 let (amount, contract) = (of_token(context, &amount, "usdm")?.value, contract.await?);
                 let route = to.route(context, &contract)?;
-                show::quote(context, &to.quote(chain, &contract, route, amount).await?)
+                show::quote(context, &to.quote(context.chain(), &contract, route, amount).await?)
             }
             Self::Transfer { hash } => {
                 let contract = contract.await?;
-                show::transfers(context, &contract, &contract.transfers(chain, &hash).await?)
+                show::transfers(context, &contract, &contract.transfers(context.chain(), &hash).await?)
             }
-            Self::Contract(query) => query.run(context, chain, HYPERLANE).await,
+            Self::Contract(query) => query.run(context, HYPERLANE).await,
         }
     }
 }

@@ -3,7 +3,6 @@ use mars_client::chain::Included;
 use mars_client::interchain::hyperlane::transfers::Transfer;
 use mars_client::interchain::hyperlane::{Hyperlane, Quote, address, solana};
 use mars_client::io::json::json_of;
-use mars_inspect::view::token;
 use mars_types::TokenBucket;
 use mars_types::hyperlane::{RouteResponse, RouteTerms};
 use serde_json::json;
@@ -118,7 +117,7 @@ fn chain(terms: &RouteTerms) -> String {
 }
 
 pub fn usdm(context: &Context, amount: Uint128) -> Result<String, Failure> {
-    Ok(token(context, "usdm", amount)?)
+    Ok(context.show_token("usdm", amount)?)
 }
 
 fn paragraphs(tables: impl Iterator<Item = Result<Table, Failure>>) -> Result<String, Failure> {

@@ -3,11 +3,11 @@
 use std::num::NonZeroU32;
 
 use mars_client::chain::Chain;
-use mars_client::contracts::decode::Form;
-use mars_client::contracts::guardian;
 use mars_client::interchain::hyperlane::registry::is_registered;
 use mars_client::interchain::hyperlane::{Hyperlane, terms, usdm_denom};
 use mars_client::network::names::{DAO, HYPERLANE};
+use mars_client::protocol::decode::Form;
+use mars_client::protocol::guardian;
 use mars_client::tx::wasm::checksum;
 use mars_deploy::built_in::CONTRACTS;
 use mars_inspect::describe::settings::at;
@@ -33,7 +33,7 @@ pub async fn creation(context: &Context, blank: &str, domain: &str) -> Outcome {
     let domain: NonZeroU32 = domain.parse().map_err(|_| {
         Failure::usage(format!("{domain:?} is not a domain; expected a number from 1 to {}", u32::MAX))
     })?;
-    let (chain, network) = (context.chain()?, context.network()?);
+    let network = context.network_file()?;
     if let Ok(existing) = network.contract(HYPERLANE) {
         return Err(Failure::usage(format!(
             "this network already has a Hyperlane contract, {}",
@@ -41,9 +41,9 @@ pub async fn creation(context: &Context, blank: &str, domain: &str) -> Outcome {
         )));
     }
     let (denom, now) = (usdm_denom(network)?, context.now().await?);
-    let guardian = guardian::query(&chain, &network.contract(DAO)?.address).await?;
+    let guardian = guardian::query(context.chain(), context.contract(DAO)?).await?;
     let guardian = guardian.filter(|guardian| now < guardian.sunset);
-    let code_id = stored_code(&chain).await?.unwrap_or_else(|| {
+    let code_id = stored_code(context.chain()).await?.unwrap_or_else(|| {
         context.warn(format!(
             "the chain does not have this release's {WASM}; an uploader must run marsd tx wasm store, then fill in code_id"
         ));
@@ -57,7 +57,7 @@ pub async fn creation(context: &Context, blank: &str, domain: &str) -> Outcome {
 pub async fn route(context: &Context, blank: &str, name: Option<&str>) -> Outcome {
     let mut text = blank.to_string();
     if let Some(name) = name {
-        let contract = Hyperlane::query(&context.chain()?, context.network()?).await?;
+        let contract = Hyperlane::query(context).await?;
         let current = &contract.route(name)?.terms;
         let title = format!("Change the Hyperlane route to {}", current.name);
         let message =
@@ -65,10 +65,7 @@ pub async fn route(context: &Context, blank: &str, name: Option<&str>) -> Outcom
         text = fill(&text, at(&message, "set_route"))?;
         text = fill(&text, &json!({"title": title}))?;
     }
-    if let Ok(network) = context.network()
-        && network.contract(HYPERLANE).is_ok()
-        && !is_registered(&context.chain()?, network).await?
-    {
+    if context.has(HYPERLANE) && !is_registered(context).await? {
         text += REGISTRATION;
     }
     Ok(Output::plain(text))

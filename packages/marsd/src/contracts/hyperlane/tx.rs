@@ -78,7 +78,7 @@ impl Hyperlane {
 
 impl Transfer {
     async fn run(self, context: &Context) -> Outcome {
-        let (chain, contract) = (context.chain()?, contract(context).await?);
+        let contract = contract(context).await?;
         let route = self.to.route(context, &contract)?;
         let draft = async |text: &str| {
             let mut amount = of_token(context, text, "usdm")?.value;
@@ -89,7 +89,7 @@ impl Transfer {
                     return Err(Failure::usage(format!("the route's fee of {fee} leaves nothing of {text}")));
                 }
             }
-            let quote = self.to.quote(&chain, &contract, route, amount).await?;
+            let quote = self.to.quote(context.chain(), &contract, route, amount).await?;
             let contract = contract.clone();
             Ok(Draft {
                 messages: vec![contract.send(self.tx.sender(context)?.as_ref(), &quote)?],
@@ -112,7 +112,7 @@ impl Refill {
                 show_event_in::<RouteRefilled>(context, tx, "usdm")
             }),
         };
-        submit(context, context.chain()?, &self.tx, draft).await
+        submit(context, &self.tx, draft).await
     }
 }
 
@@ -137,5 +137,5 @@ impl Stop {
 }
 
 async fn contract(context: &Context) -> Result<hyperlane::Hyperlane, Failure> {
-    Ok(hyperlane::Hyperlane::query(&context.chain()?, context.network()?).await?)
+    Ok(hyperlane::Hyperlane::query(context).await?)
 }

@@ -1,14 +1,11 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
-use mars_client::contracts::list::PAGE;
 use mars_client::io::json::json_of;
 use mars_client::network::names::INCENTIVES;
-use mars_types::incentives::{
-    DaysResponse, PoolStaker, PoolsResponse, QueryMsg, StakerResponse, StakersResponse,
-};
+use mars_client::protocol::list::PAGE;
+use mars_types::incentives::{DaysResponse, PoolStaker, QueryMsg, StakersResponse};
 
 use super::show::{days, pools, staker, stakers};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::input::page::Page;
@@ -44,36 +41,36 @@ pub enum Incentives {
 }
 
 impl Incentives {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Pools => {
-                let answer: PoolsResponse = ask(context, chain, INCENTIVES, &QueryMsg::Pools {}).await?;
+                let answer = context.incentives().pools().await?;
                 Ok(Output::new(json_of(&answer)?, pools(context, &answer)?))
             }
             Self::Staker { account } => {
-                let query = QueryMsg::Staker { address: context.address(&account)? };
-                let answer: StakerResponse = ask(context, chain, INCENTIVES, &query).await?;
+                let answer = context.incentives().staker(context.address(&account)?).await?;
                 Ok(Output::new(json_of(&answer)?, staker(context, &answer)?))
             }
             Self::Stakers { pool, page: Page { start_after, limit } } => {
-                let contract = &context.network()?.contract(INCENTIVES)?.address;
+                let contract = context.contract(INCENTIVES)?;
                 let after = |last: Option<&PoolStaker>| QueryMsg::Stakers {
                     pool,
                     start_after: last.map(|last| last.address.to_string()).or_else(|| start_after.clone()),
                     limit: PAGE,
                 };
-                let (entries, more) =
-                    limit.list(chain, contract, after, |page: StakersResponse| page.stakers).await?;
+                let (entries, more) = limit
+                    .list(context.chain(), contract, after, |page: StakersResponse| page.stakers)
+                    .await?;
                 let answer = StakersResponse { stakers: entries };
                 Ok(Output::new(json_of(&answer)?, stakers(context, &answer)?).with_more(more))
             }
             Self::Days { days: asked, account } => {
                 let account = account.map(|account| context.address(&account)).transpose()?;
                 let query = QueryMsg::Days { days: asked, account };
-                let answer: DaysResponse = ask(context, chain, INCENTIVES, &query).await?;
+                let answer: DaysResponse = context.ask(INCENTIVES, &query).await?;
                 Ok(Output::new(json_of(&answer)?, days(context, &answer)?))
             }
-            Self::Contract(query) => query.run(context, chain, INCENTIVES).await,
+            Self::Contract(query) => query.run(context, INCENTIVES).await,
         }
     }
 }

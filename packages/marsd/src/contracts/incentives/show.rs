@@ -1,6 +1,5 @@
 use mars_client::chain::Included;
 use mars_format::figures::{lp_text, span, usd, utc};
-use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::incentives::{DaysResponse, HarvestReceipt, PoolsResponse, StakerResponse, StakersResponse};
 
@@ -17,14 +16,14 @@ pub fn pools(context: &Context, response: &PoolsResponse) -> Result<String, Fail
         let state = match (pool.stream.left.is_zero(), pool.staked < pool.min_staked) {
             (true, _) => "no rewards left".into(),
             (false, true) => format!("needs {} staked", lp_text(pool.min_staked)),
-            (false, false) => format!("{} over {}", token(context, "xms", pool.stream.left)?, span(left)),
+            (false, false) => format!("{} over {}", context.show_token("xms", pool.stream.left)?, span(left)),
         };
         rows.push([pool.pool.to_string(), pool.weight.to_string(), lp_text(pool.staked), state]);
     }
     let budgets = fields([
-        ("not assigned to a pool", token(context, "xms", response.spare)?),
-        ("trading budget", token(context, "xms", response.trades)?),
-        ("unclaimed trading rewards", token(context, "xms", response.granted)?),
+        ("not assigned to a pool", context.show_token("xms", response.spare)?),
+        ("trading budget", context.show_token("xms", response.trades)?),
+        ("unclaimed trading rewards", context.show_token("xms", response.granted)?),
     ]);
     Ok(format!("{}\n{budgets}", list(&["pool", ">weight", ">staked", "rewards"], rows)))
 }
@@ -32,7 +31,7 @@ pub fn pools(context: &Context, response: &PoolsResponse) -> Result<String, Fail
 pub fn staker(context: &Context, response: &StakerResponse) -> Result<Table, Failure> {
     let mut rows = Vec::new();
     for stake in &response.stakes {
-        rows.push([stake.pool.to_string(), lp_text(stake.lp), token(context, "xms", stake.owed)?]);
+        rows.push([stake.pool.to_string(), lp_text(stake.lp), context.show_token("xms", stake.owed)?]);
     }
     Ok(list(&["pool", ">staked", ">rewards"], rows))
 }
@@ -40,7 +39,7 @@ pub fn staker(context: &Context, response: &StakerResponse) -> Result<Table, Fai
 pub fn stakers(context: &Context, response: &StakersResponse) -> Result<Table, Failure> {
     let mut rows = Vec::new();
     for staker in &response.stakers {
-        rows.push([staker.address.to_string(), lp_text(staker.lp), token(context, "xms", staker.owed)?]);
+        rows.push([staker.address.to_string(), lp_text(staker.lp), context.show_token("xms", staker.owed)?]);
     }
     Ok(list(&["account", ">staked", ">rewards"], rows))
 }
@@ -48,7 +47,7 @@ pub fn stakers(context: &Context, response: &StakersResponse) -> Result<Table, F
 pub fn days(context: &Context, response: &DaysResponse) -> Result<Table, Failure> {
     let mut rows = Vec::new();
     for day in &response.days {
-        let grant = day.grant.map_or(Ok("not finalized".into()), |grant| token(context, "xms", grant))?;
+        let grant = day.grant.map_or(Ok("not finalized".into()), |grant| context.show_token("xms", grant))?;
         let date = utc(u64::from(day.day).saturating_mul(86_400));
         rows.push([
             day.day.to_string(),
@@ -63,7 +62,7 @@ pub fn days(context: &Context, response: &DaysResponse) -> Result<Table, Failure
 }
 
 pub fn harvest_receipt(context: &Context, receipt: &HarvestReceipt) -> Result<Table, Failure> {
-    Ok(fields([("rewards", token(context, "xms", receipt.amount)?)]))
+    Ok(fields([("rewards", context.show_token("xms", receipt.amount)?)]))
 }
 
 /// Rewards, and what vesting paid. That includes whatever else it had released to the account.

@@ -3,17 +3,16 @@ use cosmwasm_std::Uint128;
 use mars_client::io::json::json_of;
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
-use mars_client::network::names::{INCENTIVES, SWAP};
+use mars_client::network::names::INCENTIVES;
 use mars_types::incentives::{
-    Cw20HookMsg, DayResponse, DaysResponse, ExecuteMsg, Farm, HarvestReceipt, MAX_DAYS, Params, Purpose,
-    QueryMsg, StakerResponse, Switch,
+    Cw20HookMsg, DayResponse, ExecuteMsg, Farm, HarvestReceipt, MAX_DAYS, Params, Purpose, QueryMsg,
+    StakerResponse, Switch,
 };
-use mars_types::swap::{PoolResponse, QueryMsg as SwapQuery};
-use mars_types::{Bps, Simulation, events};
+use mars_types::{Bps, events};
 
 use super::show::{harvest_receipt, harvested, staked};
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::staking::tx::SetMembership;
 use crate::contracts::standard::roles::Roles;
 use crate::contracts::swap::pools::lp_amount;
@@ -208,27 +207,22 @@ pub fn farm(text: &str) -> Result<Farm, Failure> {
 }
 
 async fn deposit(context: &Context, Liquidity { pool, lp, tx }: Liquidity) -> Outcome {
-    let chain = context.chain()?;
-    let pool: PoolResponse = ask(context, &chain, SWAP, &SwapQuery::Pool { pool }).await?;
+    let pool = context.swap().pool(pool).await?;
     let lp = match lp {
         Some(text) => lp_amount(&context.subject, &pool, &text)?,
         None => {
             let query = cw20::Cw20QueryMsg::Balance { address: tx.sender(context)?.to_string() };
-            chain.smart::<cw20::BalanceResponse>(pool.lp_token.as_str(), &query).await?.balance
+            context.chain().smart::<cw20::BalanceResponse>(pool.lp_token.as_str(), &query).await?.balance
         }
     };
-    let incentives = &context.network()?.contract(INCENTIVES)?.address;
+    let incentives = context.contract(INCENTIVES)?;
     let message = send_token(context, &tx, pool.lp_token.as_str(), incentives, lp, &Cw20HookMsg::Deposit {})?;
-    submit(context, chain, &tx, Draft { messages: vec![message], expected: None, receipt: Box::new(staked) })
-        .await
+    submit(context, &tx, Draft { messages: vec![message], expected: None, receipt: Box::new(staked) }).await
 }
 
 async fn withdraw(context: &Context, Liquidity { pool, lp, tx }: Liquidity) -> Outcome {
-    let chain = context.chain()?;
     let lp = match lp {
-        Some(text) => {
-            lp_amount(&context.subject, &ask(context, &chain, SWAP, &SwapQuery::Pool { pool }).await?, &text)?
-        }
+        Some(text) => lp_amount(&context.subject, &context.swap().pool(pool).await?, &text)?,
         None => {
             let stakes = own(context, &tx).await?.stakes;
             stakes.iter().find(|stake| stake.pool == pool).map_or(Uint128::zero(), |stake| stake.lp)
@@ -239,7 +233,7 @@ async fn withdraw(context: &Context, Liquidity { pool, lp, tx }: Liquidity) -> O
 
 async fn own(context: &Context, tx: &TxArgs) -> Result<StakerResponse, Failure> {
     let address = tx.sender(context)?.to_string();
-    ask(context, &context.chain()?, INCENTIVES, &QueryMsg::Staker { address }).await
+    Ok(context.incentives().staker(address).await?)
 }
 
 async fn harvest(context: &Context, pools: Vec<u32>, tx: &TxArgs) -> Outcome {
@@ -263,11 +257,9 @@ async fn claim_trades(context: &Context, days: Vec<u32>, tx: &TxArgs) -> Outcome
 
 /// The recent completed days on which the account has rewards to claim.
 async fn unclaimed(context: &Context, account: &str) -> Result<Vec<u32>, Failure> {
-    let chain = context.chain()?;
     let today = u32::try_from(context.now().await? / 86_400).unwrap_or(u32::MAX);
     let days = (0..today).rev().take(MAX_DAYS).collect();
-    let query = QueryMsg::Days { days, account: Some(account.into()) };
-    let response: DaysResponse = ask(context, &chain, INCENTIVES, &query).await?;
+    let response = context.incentives().days(days, Some(account.into())).await?;
     let open = |day: &&DayResponse| !day.claimed && !day.own_fees.is_zero();
     let days: Vec<u32> = response.days.iter().filter(open).map(|day| day.day).collect();
     if days.is_empty() {
@@ -281,9 +273,13 @@ async fn unclaimed(context: &Context, account: &str) -> Result<Vec<u32>, Failure
     // A day that the budget does not cover must not hold up the others.
     let mut payable = vec![];
     for day in &days {
-        let query =
-            QueryMsg::SimulateClaimTrades { address: account.into(), days: [&payable[..], &[*day]].concat() };
-        if ask::<Simulation<HarvestReceipt>>(context, &chain, INCENTIVES, &query).await?.receipt.is_some() {
+        if context
+            .incentives()
+            .simulate_claim_trades(account.into(), [&payable[..], &[*day]].concat())
+            .await?
+            .receipt
+            .is_some()
+        {
             payable.push(*day);
         }
     }

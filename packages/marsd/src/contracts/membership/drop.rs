@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use mars_client::contracts::drop_list::DropList;
 use mars_client::network::names::MEMBERSHIP;
+use mars_client::protocol::drop_list::DropList;
 use mars_client::table::{Layout, Mark, Unit, WHOLE};
 use mars_format::figures::{count, length};
 use serde_json::json;
@@ -44,9 +44,9 @@ impl Drop {
         let each = each.map(|each| WHOLE.saturating_mul(each.into()));
         let layout = Layout { each, unit: Some(Unit::Tokens), mark: Some(Mark::Point), ..Layout::default() };
         let table = input::table(table, context.prefix(), layout)?;
-        let network = context.network()?;
+        let network = context.network_file()?;
         let chain_id = context.chain_id().unwrap_or(&network.chain_id);
-        let list = DropList::new(chain_id, &network.contract(MEMBERSHIP)?.address, drop, &table.entries)?;
+        let list = DropList::new(chain_id, context.contract(MEMBERSHIP)?, drop, &table.entries)?;
         let file = file.unwrap_or_else(|| PathBuf::from(format!("drop-{drop}.json")));
         let is_taken = file.metadata().is_ok_and(|file| file.len() > 0);
         if !replace && is_taken && !DropList::load(&file).is_ok_and(|old| old == list) {

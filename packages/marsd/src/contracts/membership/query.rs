@@ -1,14 +1,10 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
-use mars_client::contracts::list::{drops, tokens};
 use mars_client::io::json::json_of;
 use mars_client::network::names::MEMBERSHIP;
 use mars_format::figures::{decimal, utc};
-use mars_types::membership::{
-    AllNftInfoResponse, DropResponse, DropsResponse, QueryMsg, TokensResponse, WornResponse,
-};
+use mars_types::membership::{DropResponse, DropsResponse, QueryMsg, TokensResponse, WornResponse};
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::output::table::{fields, fields_of, list};
@@ -43,15 +39,15 @@ pub enum Membership {
 }
 
 impl Membership {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Drops => {
-                let contract = &context.network()?.contract(MEMBERSHIP)?.address;
-                let mut response = DropsResponse { drops: drops(chain, contract).await? };
+                let contract = context.contract(MEMBERSHIP)?;
+                let mut response = DropsResponse { drops: context.membership().all_drops().await? };
                 // Only JSON shows the art, which can be too much for one query.
                 if context.globals.style() == Style::Json {
                     for drop in &mut response.drops {
-                        *drop = ask(context, chain, MEMBERSHIP, &QueryMsg::Drop { drop: drop.drop }).await?;
+                        *drop = context.membership().drop(drop.drop).await?;
                     }
                 }
                 let row = |drop: &DropResponse| {
@@ -62,19 +58,17 @@ impl Membership {
                 Ok(Output::new(json_of(&response)?, table))
             }
             Self::Drop { drop } => {
-                let response: DropResponse =
-                    ask(context, chain, MEMBERSHIP, &QueryMsg::Drop { drop }).await?;
+                let response = context.membership().drop(drop).await?;
                 Ok(fields_of(json_of(&response)?))
             }
             Self::Tokens { account } => {
                 let owner = context.address(&account)?;
-                let contract = &context.network()?.contract(MEMBERSHIP)?.address;
-                let response = TokensResponse { tokens: tokens(chain, contract, Some(&owner)).await? };
+                let contract = context.contract(MEMBERSHIP)?;
+                let response = TokensResponse { tokens: context.membership().tokens_of(Some(&owner)).await? };
                 Ok(Output::new(json_of(&response)?, response.tokens.join("\n")))
             }
             Self::Token { token } => {
-                let query = QueryMsg::AllNftInfo { token_id: token, include_expired: None };
-                let response: AllNftInfoResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let response = context.membership().all_nft_info(token, None).await?;
                 let mut rows = vec![
                     ("name".to_string(), response.info.extension.name.clone()),
                     ("owner".to_string(), response.access.owner.clone()),
@@ -85,7 +79,7 @@ impl Membership {
             }
             Self::Worn { account } => {
                 let query = QueryMsg::Worn { account: context.address(&account)? };
-                let response: WornResponse = ask(context, chain, MEMBERSHIP, &query).await?;
+                let response: WornResponse = context.ask(MEMBERSHIP, &query).await?;
                 let percent = |bps: u16| format!("{} %", decimal(bps.into(), 2));
                 let rows = response
                     .tokens
@@ -95,7 +89,7 @@ impl Membership {
                 let text = format!("{table}\ntogether {}", percent(response.boost));
                 Ok(Output::new(json_of(&response)?, text))
             }
-            Self::Contract(query) => query.run(context, chain, MEMBERSHIP).await,
+            Self::Contract(query) => query.run(context, MEMBERSHIP).await,
         }
     }
 }

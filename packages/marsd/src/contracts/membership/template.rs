@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use cosmwasm_std::Uint128;
-use mars_client::contracts::decode::Form;
-use mars_client::contracts::drop_list::DropList;
 use mars_client::network::amount::decimal_text;
 use mars_client::network::names::MEMBERSHIP;
 use mars_client::proposal::{Action, Proposal};
+use mars_client::protocol::decode::Form;
+use mars_client::protocol::drop_list::DropList;
 use mars_format::figures::{count, decimal, length};
 use mars_types::membership::{Cw20HookMsg, DropResponse, Price};
 use serde_json::json;
@@ -26,9 +26,9 @@ const DECIMALS: u32 = 6;
 
 /// Sets the allowlists in `files`, which are separated by commas.
 pub async fn lists(context: &Context, template: &str, files: &str) -> Outcome {
-    let network = context.network()?;
+    let network = context.network_file()?;
     let chain_id = context.chain_id().unwrap_or(&network.chain_id);
-    let contract = &network.contract(MEMBERSHIP)?.address;
+    let contract = context.contract(MEMBERSHIP)?;
     let (mut summary, mut messages, mut seen) = (vec![], vec![], BTreeSet::new());
     for file in files.split(',').map(str::trim) {
         let list = DropList::load(Path::new(file))?;

@@ -5,15 +5,15 @@ use cosmwasm_std::{HexBinary, Timestamp, Uint128};
 use cw20::Expiration;
 use mars_client::Error;
 use mars_client::chain::Included;
-use mars_client::contracts::drop_list::DropList;
 use mars_client::io::moment::Moment;
 use mars_client::network::names::MEMBERSHIP;
+use mars_client::protocol::drop_list::DropList;
 use mars_client::tx::message;
 use mars_types::events;
-use mars_types::membership::{Boosts, Cw20HookMsg, DropResponse, ExecuteMsg, List, Price, QueryMsg, Switch};
+use mars_types::membership::{Boosts, Cw20HookMsg, DropResponse, ExecuteMsg, List, Price, Switch};
 
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::standard::roles::Roles;
 use crate::failure::{Failure, Outcome};
 use crate::input::json_message;
@@ -265,7 +265,7 @@ impl Membership {
 
 async fn expiration(context: &Context, moment: Option<Moment>) -> Result<Option<Expiration>, Failure> {
     let Some(moment) = moment else { return Ok(None) };
-    let seconds = moment.after(context.now().await?);
+    let seconds = context.time(moment).await?;
     Ok(Some(Expiration::AtTime(Timestamp::from_seconds(seconds))))
 }
 
@@ -284,7 +284,7 @@ fn root(drop: u32, file: &Path) -> Result<HexBinary, Failure> {
 }
 
 pub(super) async fn drop_of(context: &Context, drop: u32) -> Result<DropResponse, Failure> {
-    ask(context, &context.chain()?, MEMBERSHIP, &QueryMsg::Drop { drop }).await
+    Ok(context.membership().drop(drop).await?)
 }
 
 /// Mints a token at the drop's price: from the allowlist if one is given, otherwise from the public sale.
@@ -298,8 +298,8 @@ async fn mint(context: &Context, drop: u32, list: Option<&Path>, tx: &TxArgs) ->
         limit = Some(tokens);
         proof = Some(hashes.iter().map(|hash| hash.to_vec().into()).collect());
     }
-    let (price, network) = (drop_of(context, drop).await?.details.price, context.network()?);
-    let contract = &network.contract(MEMBERSHIP)?.address;
+    let price = drop_of(context, drop).await?.details.price;
+    let contract = context.contract(MEMBERSHIP)?;
     let currency = if matches!(price, Some(Price::Xms(_))) { "xms" } else { "usdm" };
     let message = match price {
         None => {
@@ -307,7 +307,7 @@ async fn mint(context: &Context, drop: u32, list: Option<&Path>, tx: &TxArgs) ->
             message::execute(tx.sender(context)?.as_ref(), contract, &msg, vec![])?
         }
         Some(price) => {
-            let token = &network.contract(currency)?.address;
+            let token = context.contract(currency)?;
             let hook = Cw20HookMsg::Mint { drop, proof, limit };
             send_token(context, tx, token, contract, price.amount(), &hook)?
         }
@@ -315,13 +315,13 @@ async fn mint(context: &Context, drop: u32, list: Option<&Path>, tx: &TxArgs) ->
     let receipt = Box::new(move |context: &Context, tx: &Included| {
         show_event_in::<events::Minted>(context, tx, currency)
     });
-    submit(context, context.chain()?, tx, Draft { messages: vec![message], expected: None, receipt }).await
+    submit(context, tx, Draft { messages: vec![message], expected: None, receipt }).await
 }
 
 /// Sends the exact total reward for all tokens.
 async fn reward(context: &Context, drop: u32, each: &str, until: Moment, tx: &TxArgs) -> Outcome {
     let (each, alive) = (of_token(context, each, "xms")?.value, drop_of(context, drop).await?.alive);
-    let until = until.after(context.now().await?);
+    let until = context.time(until).await?;
     let amount = format!("{}uxms", each.saturating_mul(Uint128::from(alive)));
     let receipt = Box::new(show_event::<events::TokenReward>);
     send_xms(context, tx, MEMBERSHIP, &amount, &Cw20HookMsg::Reward { drop, each, until }, receipt).await

@@ -1,17 +1,13 @@
 //! The contract books a loss only when a loan is liquidated. Until then, notes trade as if all debts were good.
 
 use cosmwasm_std::Uint128;
-use mars_client::contracts::debts::Debtors;
-use mars_client::contracts::list;
-use mars_client::contracts::value::Prices;
-use mars_client::network::names::FIXED_INCOME;
+use mars_client::protocol::value::Prices;
 use mars_client::trade::warnings;
 use mars_format::percent::Percent;
-use mars_inspect::view::token;
 use mars_types::AssetAmount;
-use mars_types::fixed_income::{QueryMsg, ReserveResponse};
+use mars_types::fixed_income::ReserveResponse;
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::price;
 use crate::contracts::price::show::points;
 use crate::failure::Failure;
@@ -19,8 +15,7 @@ use crate::failure::Failure;
 /// Warns a new lender or provider of the maturity's insolvent loans, and refuses if the loss reserve is too small for
 /// them.
 pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> Result<(), Failure> {
-    let chain = context.chain()?;
-    let all = list::dates(&chain, &context.network()?.contract(FIXED_INCOME)?.address).await?.dates;
+    let all = context.loans().maturities().await?.dates;
     // The first provider opens the maturity.
     let Some(own) = all.iter().find(|it| it.date == date) else { return Ok(()) };
     let loans = valued_loans(context, date).await?;
@@ -29,8 +24,7 @@ pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> R
     if bad_debt.is_zero() {
         return Ok(());
     }
-    let ReserveResponse { reserve, lost, .. } =
-        ask(context, &chain, FIXED_INCOME, &QueryMsg::Reserve {}).await?;
+    let ReserveResponse { reserve, lost, .. } = context.loans().reserve().await?;
     // Losses that are booked, and wait for the reserve, come first too.
     let mut elsewhere = lost;
     for other in all.iter().filter(|it| it.date != date && !it.debt.is_zero()) {
@@ -39,12 +33,14 @@ pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> R
     }
     let mut facts = format!(
         "insolvent loans of this maturity owe {} more than their collateral would fetch, and the loss reserve holds {}",
-        token(context, "usdm", bad_debt)?,
-        token(context, "usdm", reserve)?
+        context.show_token("usdm", bad_debt)?,
+        context.show_token("usdm", reserve)?
     );
     if !elsewhere.is_zero() {
-        facts +=
-            &format!(", from which other maturities may first take {}", token(context, "usdm", elsewhere)?);
+        facts += &format!(
+            ", from which other maturities may first take {}",
+            context.show_token("usdm", elsewhere)?
+        );
     }
     let Some(loss) = warnings::uncovered_loss(bad_debt, elsewhere, reserve, notes) else {
         context.warn(format!("{facts}; you would share whatever it does not cover"));
@@ -56,10 +52,9 @@ pub async fn check(context: &Context, date: u64, max_loss: Option<Percent>) -> R
 
 /// The debt of each of a maturity's loans, and the value of its collateral. Warns of collateral that has no price.
 async fn valued_loans(context: &Context, date: u64) -> Result<Vec<(Uint128, Option<Uint128>)>, Failure> {
-    let (chain, network) = (context.chain()?, context.network()?);
-    let loans = Debtors::default().loans(&chain, &network.contract(FIXED_INCOME)?.address, date).await?;
+    let loans = context.loans().with_debt(date).await?;
     let assets: Vec<_> = loans.iter().map(|it| it.asset.clone()).collect();
-    let prices = Prices::query(&chain, network, &assets).await?;
+    let prices = Prices::query(context, &assets).await?;
     if let Some(asset) = assets.iter().find(|asset| prices.get(asset).is_none()) {
         let symbol = context.symbol(asset);
         context.warn(format!("{symbol} has no price, so the loans that it secures may be insolvent"));

@@ -3,19 +3,15 @@
 use std::collections::BTreeSet;
 
 use cosmwasm_std::Uint128;
-use mars_client::chain::{Chain, Included};
-use mars_client::contracts::debts::Debtors;
+use mars_client::chain::Included;
 use mars_client::network::names::FIXED_INCOME;
 use mars_client::tx::message;
 use mars_format::refusal::refusal_text;
 use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
-use mars_types::fixed_income::{
-    AccountResponse, ClaimReceipt, DateResponse, ExecuteMsg, ForecloseReceipt, ForeclosedResponse, QueryMsg,
-    SALE_AFTER,
-};
-use mars_types::{Asset, AssetUnchecked, RefusalCode, Simulation};
+use mars_types::fixed_income::{ExecuteMsg, ForeclosedResponse, SALE_AFTER};
+use mars_types::{Asset, AssetUnchecked, RefusalCode};
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::receipt::event;
@@ -27,27 +23,25 @@ const MAX_FORECLOSURES: usize = 10;
 
 pub async fn run(context: &Context, date: u64, only: Option<&str>, tx: &TxArgs) -> Outcome {
     let claim = ExecuteMsg::Claim { date, recipient: None };
-    let network = context.network()?;
     if let Some(asset) = only {
         let asset = context.asset_id(asset)?;
-        let is_usdm = asset == AssetUnchecked::Cw20(network.contract("usdm")?.address.clone());
+        let is_usdm = asset == AssetUnchecked::Cw20(context.contract("usdm")?.to_string());
         let msg = if is_usdm { claim } else { ExecuteMsg::ClaimCollateral { date, asset, recipient: None } };
         return execute(context, tx, FIXED_INCOME, &msg, Box::new(payouts)).await;
     }
-    let (chain, sender) = (context.chain()?, tx.sender(context)?);
-    let (mut msgs, assets) = in_kind(context, &chain, date, sender.as_ref()).await?;
+    let sender = tx.sender(context)?;
+    let (mut msgs, assets) = in_kind(context, date, sender.as_ref()).await?;
     if assets.is_empty() {
         return execute(context, tx, FIXED_INCOME, &claim, Box::new(payouts)).await;
     }
-    let query = QueryMsg::SimulateClaim { date, address: sender.to_string() };
-    let usdm: Simulation<ClaimReceipt> = ask(context, &chain, FIXED_INCOME, &query).await?;
+    let usdm = context.loans().simulate_claim(date, sender.to_string()).await?;
     msgs.extend(usdm.receipt.map(|_| claim));
     let collect = |asset: Asset| ExecuteMsg::ClaimCollateral { date, asset: asset.into(), recipient: None };
     msgs.extend(assets.into_iter().map(collect));
-    let contract = &network.contract(FIXED_INCOME)?.address;
+    let contract = context.contract(FIXED_INCOME)?;
     let messages = msgs.iter().map(|msg| message::execute(sender.as_ref(), contract, msg, vec![]));
     let messages = messages.collect::<Result<_, _>>()?;
-    submit(context, chain, tx, Draft { messages, expected: None, receipt: Box::new(payouts) }).await
+    submit(context, tx, Draft { messages, expected: None, receipt: Box::new(payouts) }).await
 }
 
 fn payouts(context: &Context, tx: &Included) -> Option<Output> {
@@ -66,7 +60,6 @@ fn payouts(context: &Context, tx: &Included) -> Option<Output> {
 /// The foreclosures that are possible now, and the assets of which the account then has a share to claim.
 async fn in_kind(
     context: &Context,
-    chain: &Chain,
     date: u64,
     account: &str,
 ) -> Result<(Vec<ExecuteMsg>, Vec<Asset>), Failure> {
@@ -74,13 +67,11 @@ async fn in_kind(
     if context.now().await? < date.saturating_add(SALE_AFTER) {
         return Ok((vec![], vec![]));
     }
-    let held: AccountResponse =
-        ask(context, chain, FIXED_INCOME, &QueryMsg::Account { date, address: account.into() }).await?;
-    let contract = &context.network()?.contract(FIXED_INCOME)?.address;
-    let query = QueryMsg::Foreclosed { date, address: account.into() };
-    let ForeclosedResponse { foreclosed } = ask(context, chain, FIXED_INCOME, &query).await?;
+    let held = context.loans().account(date, account.into()).await?;
+    let contract = context.contract(FIXED_INCOME)?;
+    let ForeclosedResponse { foreclosed } = context.loans().foreclosed(date, account.into()).await?;
     // Claiming USDM turns pool shares into notes, which have received no collateral yet.
-    let pool: DateResponse = ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
+    let pool = context.loans().date(date).await?;
     let share = |amount: Uint128, part, whole| amount.checked_multiply_ratio(part, whole).unwrap_or_default();
     let pooled = share(pool.notes, held.units, pool.units);
     let owed = foreclosed
@@ -88,10 +79,9 @@ async fn in_kind(
         .filter(|entry| !entry.claimable.is_zero() || !share(entry.amount, pooled, pool.issued).is_zero());
     let (mut foreclosures, mut assets) = (vec![], owed.map(|entry| entry.asset).collect::<Vec<_>>());
     let mut notes = BTreeSet::new();
-    for loan in Debtors::default().loans(chain, contract, date).await? {
+    for loan in context.loans().with_debt(date).await? {
         let (asset, borrower) = (|| loan.asset.clone().into(), || loan.borrower.to_string());
-        let query = QueryMsg::SimulateForeclose { date, asset: asset(), borrower: borrower() };
-        let simulated: Simulation<ForecloseReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+        let simulated = context.loans().simulate_foreclose(date, asset(), borrower()).await?;
         let pause = simulated.refusal.filter(|refusal| refusal.code == RefusalCode::Paused);
         let reason = pause.map(|pause| context.with_symbols(&refusal_text(&pause)));
         notes.extend(

@@ -1,7 +1,7 @@
 //! Shows how far loans are from liquidation.
 
 use cosmwasm_std::Uint128;
-use mars_client::contracts::value::{Appraiser, LoanHealth, Risk, Status};
+use mars_client::protocol::value::{Appraiser, LoanHealth, Risk, Status};
 use mars_format::figures::{decimal, price_status, usd};
 use mars_types::Asset;
 use mars_types::fixed_income::Loan;
@@ -20,7 +20,7 @@ pub struct WithHealth<T> {
 
 /// The health of the loan that a transaction leaves. Warns unless it is safe.
 pub async fn check(context: &Context, date: u64, asset: &Asset, loan: Loan) -> Result<LoanHealth, Failure> {
-    let health = Appraiser::query(&context.chain()?, context.network()?, date).await?.health(asset, loan)?;
+    let health = Appraiser::query(context, date).await?.health(asset, loan)?;
     if health.risk != Risk::Safe && health.liquidation_price.is_some() {
         context.warn(format!(
             "the loan's health would be {}: it can be liquidated when {} is below {}",

@@ -1,14 +1,13 @@
 //! Slippage and price impact of trades in notes.
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_client::network::names::FIXED_INCOME;
 use mars_client::trade::{PoolLoss, Purpose, points};
 use mars_types::Bps;
-use mars_types::fixed_income::{DAY, DateResponse, QueryMsg};
+use mars_types::fixed_income::DAY;
 
 use super::args::PoolLimits;
 use super::tx::tolerated;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::price;
 use crate::failure::Failure;
 
@@ -43,8 +42,7 @@ impl PoolLimits {
         let mut impacts = Vec::new();
         // Trades at or above face value do not go through the pool.
         for trade in trades.iter().filter(|trade| trade.usdm < trade.notes) {
-            let query = QueryMsg::Date { date: trade.date };
-            let pool: DateResponse = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
+            let pool = context.loans().date(trade.date).await?;
             let (rate, traded) = match trade.side {
                 Side::Buy => (pool.lend_rate, trade.notes.min(pool.notes)),
                 Side::Sell => (pool.borrow_rate, trade.notes),

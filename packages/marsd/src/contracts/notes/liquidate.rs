@@ -1,21 +1,19 @@
 //! Liquidates a loan, or bids in its auction.
 
 use cosmwasm_std::Uint128;
-use mars_client::contracts::value::Prices;
 use mars_client::io::json::json_of;
-use mars_client::network::names::FIXED_INCOME;
+use mars_client::protocol::value::Prices;
 use mars_client::trade::warnings::{liquidation_floor, liquidation_loss};
 use mars_format::figures::usd;
 use mars_format::percent::Percent;
-use mars_inspect::view::token;
-use mars_types::fixed_income::{AuctionReceipt, Cw20HookMsg, LiquidateReceipt, QueryMsg};
-use mars_types::{Asset, AssetAmount, AssetUnchecked, Simulation, events};
+use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
+use mars_types::{Asset, AssetAmount, AssetUnchecked, events};
 
 use super::args::{Call, Loan};
 use super::show::liquidate_receipt;
 use super::tx::{send_usdm, simulate, tolerated};
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::contracts::price::show::points;
 use crate::failure::{Failure, Outcome};
@@ -76,7 +74,7 @@ async fn check_loss(
     &LiquidateReceipt { paid, taken, .. }: &LiquidateReceipt,
     max_loss: Option<Percent>,
 ) -> Result<Uint128, Failure> {
-    let prices = Prices::query(&context.chain()?, context.network()?, std::slice::from_ref(asset)).await?;
+    let prices = Prices::query(context, std::slice::from_ref(asset)).await?;
     let Some(value) = prices.value(&AssetAmount { asset: asset.clone(), amount: taken }) else {
         return Ok(Uint128::zero());
     };
@@ -84,7 +82,7 @@ async fn check_loss(
     let Some(loss) = liquidation_loss(paid, value) else { return Ok(floor) };
     let message = format!(
         "you would pay {} for collateral that is worth {} at the last reported price, and lose {}",
-        token(context, "usdm", paid)?,
+        context.show_token("usdm", paid)?,
         usd(value),
         points(Some(loss))
     );
@@ -97,7 +95,6 @@ async fn is_auctioned(
     asset: &AssetUnchecked,
     borrower: &str,
 ) -> Result<bool, Failure> {
-    let query = QueryMsg::SimulateAuction { date, asset: asset.clone(), borrower: borrower.into() };
-    let auction: Simulation<AuctionReceipt> = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
+    let auction = context.loans().simulate_auction(date, asset.clone(), borrower.into()).await?;
     Ok(auction.receipt.is_some())
 }

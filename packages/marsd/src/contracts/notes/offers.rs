@@ -1,14 +1,12 @@
 //! The amounts and rates that lenders, borrowers and providers can get in a maturity.
 
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
-use mars_client::contracts::notes::provider_apr;
-use mars_client::network::names::FIXED_INCOME;
-use mars_types::fixed_income::{CollateralResponse, DAY, DateResponse, QueryMsg, Switch};
+use mars_client::protocol::loans::provider_apr;
+use mars_types::fixed_income::{CollateralResponse, DAY, DateResponse, Switch};
 use mars_types::pause::PausesResponse;
 use serde::Serialize;
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::Failure;
 
 /// What holds for all maturities.
@@ -26,15 +24,13 @@ pub struct WithYield<'a> {
 }
 
 impl Offers {
-    pub async fn query(context: &Context, chain: &Chain) -> Result<Self, Failure> {
-        let CollateralResponse { collateral, .. } =
-            ask(context, chain, FIXED_INCOME, &QueryMsg::Collateral {}).await?;
-        let PausesResponse::<Switch> { pauses } =
-            ask(context, chain, FIXED_INCOME, &QueryMsg::Pauses {}).await?;
+    pub async fn query(context: &Context) -> Result<Self, Failure> {
+        let CollateralResponse { collateral, .. } = context.loans().collateral().await?;
+        let PausesResponse::<Switch> { pauses } = context.loans().pauses().await?;
         let is_paused = pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Borrow);
         let open = collateral.iter().filter(|entry| entry.open && !is_paused);
         let max_debt = open.map(|entry| entry.cap.saturating_sub(entry.debt)).max().unwrap_or_default();
-        Ok(Self { now: chain.block_time().await?, max_debt })
+        Ok(Self { now: context.chain().block_time().await?, max_debt })
     }
 
     pub fn with_yield<'a>(&self, market: &'a DateResponse) -> WithYield<'a> {

@@ -27,7 +27,7 @@ pub async fn run(
     limits: &PoolLimits,
     call: &Call,
 ) -> Outcome {
-    let (chain, network, tx) = (context.chain()?, context.network()?, &call.tx);
+    let tx = &call.tx;
     let (usdm, sender) = (of_token(context, amount, "usdm")?.value, tx.sender(context)?.to_string());
     let buying = |buy| QueryMsg::SimulateProvide { date, address: sender.clone(), usdm, buy };
     let needed: ProvideReceipt = simulate(context, &buying(None)).await?;
@@ -52,7 +52,7 @@ pub async fn run(
     let (min_units, deadline) =
         (receipt.units.saturating_sub(margin(receipt.units)), call.deadline(context).await?);
 
-    let (token, contract) = (&network.contract("usdm")?.address, &network.contract(FIXED_INCOME)?.address);
+    let (token, contract) = (context.contract("usdm")?, context.contract(FIXED_INCOME)?);
     let hook = Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units, deadline };
     let messages = vec![send_token(context, tx, token, contract, usdm, &hook)?];
     let mut json = json_of(&receipt)?;
@@ -60,11 +60,6 @@ pub async fn run(
         fields.insert("max_notes".into(), json_of(&max_notes)?);
     }
     let expected = Some(Output::new(json, provide_receipt(context, &receipt, own, max_notes)?));
-    submit(
-        context,
-        chain,
-        tx,
-        Draft { messages, expected, receipt: Box::new(show_income::<events::TermProvided>) },
-    )
-    .await
+    submit(context, tx, Draft { messages, expected, receipt: Box::new(show_income::<events::TermProvided>) })
+        .await
 }

@@ -1,14 +1,9 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
-use mars_client::contracts::list;
-use mars_client::contracts::value::Appraiser;
 use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
+use mars_client::protocol::value::Appraiser;
 use mars_client::trade::trusted;
-use mars_types::fixed_income::{
-    AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse, LendReceipt, Loan,
-    QueryMsg, ReserveResponse, Size,
-};
+use mars_types::fixed_income::{AuctionReceipt, BorrowReceipt, Loan, QueryMsg, Size};
 use mars_types::{Asset, Simulation};
 use serde_json::json;
 
@@ -18,8 +13,8 @@ use super::offers::Offers;
 use super::show::{
     account, auction, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans, reserve,
 };
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
@@ -94,29 +89,28 @@ pub enum Notes {
 }
 
 impl Notes {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Dates => {
-                let answer = list::dates(chain, &context.network()?.contract(FIXED_INCOME)?.address).await?;
-                let offers = Offers::query(context, chain).await?;
+                let answer = context.loans().maturities().await?;
+                let offers = Offers::query(context).await?;
                 let all: Vec<_> = answer.dates.iter().map(|date| offers.with_yield(date)).collect();
                 let json = json!({"dates": json_of(&all)?, "can_open": answer.can_open});
                 Ok(Output::new(json, dates(context, &answer, &offers)?))
             }
             Self::Date { date: NoteDate(date) } => {
-                let answer: DateResponse =
-                    ask(context, chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
-                let offers = Offers::query(context, chain).await?;
+                let answer = context.loans().date(date).await?;
+                let offers = Offers::query(context).await?;
                 Ok(Output::new(json_of(&offers.with_yield(&answer))?, one_date(context, &answer, &offers)?))
             }
             Self::Loans { date: NoteDate(date), limit } => {
-                let contract = &context.network()?.contract(FIXED_INCOME)?.address;
+                let contract = context.contract(FIXED_INCOME)?;
                 let count = limit.to_read().try_into().ok();
-                let (entries, more) = limit.cut(list::loans(chain, contract, date, count).await?);
+                let (entries, more) = limit.cut(context.loans().of_maturity(date, count).await?);
                 let mut answer = vec![];
                 // A maturity without a pool has no terms.
                 if !entries.is_empty() {
-                    let appraiser = Appraiser::query(chain, context.network()?, date).await?;
+                    let appraiser = Appraiser::query(context, date).await?;
                     for inner in entries {
                         let loan = Loan { debt: inner.due, ..inner.loan };
                         answer.push(WithHealth { health: appraiser.health(&inner.asset, loan)?, inner });
@@ -126,8 +120,7 @@ impl Notes {
                 Ok(Output::new(json!({"loans": json_of(&answer)?}), table).with_more(more))
             }
             Self::Account { date: NoteDate(date), account: name } => {
-                let query = QueryMsg::Account { date, address: context.address(&name)? };
-                let answer: AccountResponse = ask(context, chain, FIXED_INCOME, &query).await?;
+                let answer = context.loans().account(date, context.address(&name)?).await?;
                 Ok(Output::new(json_of(&answer)?, account(context, &answer)?))
             }
             Self::Loan { date: NoteDate(date), amount, collateral, borrower } => {
@@ -139,39 +132,36 @@ impl Notes {
                     collateral: collateral.value,
                     size: Size::Usdm(of_token(context, &amount, "usdm")?.value),
                 };
-                let answer: Simulation<BorrowReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+                let answer: Simulation<BorrowReceipt> = context.loans().query(&query).await?;
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
-                let appraiser = Appraiser::query(chain, context.network()?, date).await?;
+                let appraiser = Appraiser::query(context, date).await?;
                 let health = appraiser.health(&trusted((&collateral.asset).into()), receipt.loan)?;
                 let quote = WithHealth { inner: receipt, health };
                 Ok(Output::new(json_of(&quote)?, borrow_receipt(context, &quote)?))
             }
             Self::Yield { date: NoteDate(date), amount } => {
                 let size = Size::Usdm(of_token(context, &amount, "usdm")?.value);
-                let query = QueryMsg::SimulateLend { date, size };
-                let answer: Simulation<LendReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+                let answer = context.loans().simulate_lend(date, size).await?;
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
                 Ok(Output::new(json_of(&receipt)?, lend_receipt(context, date, &receipt)?))
             }
             Self::Collateral => {
-                let query = QueryMsg::Collateral {};
-                let answer: CollateralResponse = ask(context, chain, FIXED_INCOME, &query).await?;
+                let answer = context.loans().collateral().await?;
                 Ok(Output::new(json_of(&answer)?, collateral(context, &answer)?))
             }
             Self::Reserve => {
-                let answer: ReserveResponse =
-                    ask(context, chain, FIXED_INCOME, &QueryMsg::Reserve {}).await?;
+                let answer = context.loans().reserve().await?;
                 Ok(Output::new(json_of(&answer)?, reserve(context, &answer)?))
             }
             Self::Auction { date: NoteDate(date), asset, borrower } => {
                 let (asset, borrower) = (context.asset_id(&asset)?, context.address(&borrower)?);
                 let collateral = Asset::from_key(&asset.to_string()).map_err(Failure::internal)?;
                 let query = QueryMsg::SimulateAuction { date, asset, borrower };
-                let answer: Simulation<AuctionReceipt> = ask(context, chain, FIXED_INCOME, &query).await?;
+                let answer: Simulation<AuctionReceipt> = context.ask(FIXED_INCOME, &query).await?;
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
                 Ok(Output::new(json_of(&receipt)?, auction(context, &collateral, &receipt)?))
             }
-            Self::Contract(query) => query.run(context, chain, FIXED_INCOME).await,
+            Self::Contract(query) => query.run(context, FIXED_INCOME).await,
         }
     }
 }

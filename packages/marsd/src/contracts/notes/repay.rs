@@ -5,7 +5,6 @@ use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
 use mars_client::trade::{Purpose, warnings};
 use mars_client::tx::message;
-use mars_inspect::view::token;
 use mars_types::fixed_income::{Cw20HookMsg, DAY, DateResponse, ExecuteMsg, QueryMsg, RepayReceipt, Size};
 use mars_types::{AssetUnchecked, Bps, Refusal, RefusalCode, events};
 
@@ -13,8 +12,8 @@ use super::args::{Call, Loan, PoolLimits};
 use super::limits::{Side, Trade};
 use super::show::{repay_receipt, state};
 use super::tx::simulate;
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::receipt::event::show_income;
@@ -31,7 +30,7 @@ pub async fn run(
     call: &Call,
 ) -> Outcome {
     let (date, asset, tx) = (loan.date.0, context.asset_id(&loan.asset)?, &call.tx);
-    let (borrower, chain) = (loan.borrower(context, tx)?, context.chain()?);
+    let borrower = loan.borrower(context, tx)?;
     // An amount larger than any debt repays the loan in full.
     let max = amount
         .map(|amount| of_token(context, amount, "usdm"))
@@ -49,7 +48,7 @@ pub async fn run(
 
     let now = context.now().await?;
     let deadline = call.deadline.after(now);
-    let pool: DateResponse = ask(context, &chain, FIXED_INCOME, &QueryMsg::Date { date }).await?;
+    let pool = context.loans().date(date).await?;
     let late_from = date.saturating_add(pool.terms.grace).max(now);
     let late_fee = late_fee(receipt.notes, pool.terms.late, deadline.saturating_sub(late_from));
     let margin = limits.margin(receipt.notes, receipt.cost).saturating_add(late_fee);
@@ -65,8 +64,7 @@ pub async fn run(
         .await?;
     warn_of_lost_interest(context, &pool, &receipt, now)?;
 
-    let network = context.network()?;
-    let (token, contract) = (&network.contract("usdm")?.address, &network.contract(FIXED_INCOME)?.address);
+    let (token, contract) = (context.contract("usdm")?, context.contract(FIXED_INCOME)?);
     let funds = Funds::query(context, tx, &AssetUnchecked::cw20(token)).await?;
     if funds.balance < receipt.cost && matches!(tx.flags.gas, GasFlag::Auto) {
         let message = "the repayment costs more than the balance (uusdm)";
@@ -90,8 +88,7 @@ pub async fn run(
         messages.push(message::execute(tx.sender(context)?.as_ref(), contract, &msg, vec![])?);
     }
     let expected = Some(Output::new(json_of(&receipt)?, repay_receipt(context, &receipt, usdm)?));
-    submit(context, chain, tx, Draft { messages, expected, receipt: Box::new(show_income::<events::Repaid>) })
-        .await
+    submit(context, tx, Draft { messages, expected, receipt: Box::new(show_income::<events::Repaid>) }).await
 }
 
 /// Only warns: trading stops in a crash, which is when a borrower must be able to repay.
@@ -111,7 +108,7 @@ pub fn warn_of_lost_interest(
     context.warn(format!(
         "repaying costs face value while notes do not trade{cause}; \
          if your loan is safe, waiting can save up to {} of interest",
-        token(context, "usdm", interest)?
+        context.show_token("usdm", interest)?
     ));
     Ok(())
 }

@@ -3,7 +3,6 @@
 use cosmwasm_std::Uint128;
 use mars_format::figures::{day, decimal, utc};
 use mars_format::refusal::refusal_text;
-use mars_inspect::view::token;
 use mars_types::fixed_income::{
     AUCTION_END, AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse,
     DatesResponse, LendReceipt, LiquidateReceipt, LoanResponse, ProvideReceipt, RepayReceipt,
@@ -40,8 +39,8 @@ pub fn dates(context: &Context, response: &DatesResponse, offers: &Offers) -> Re
             lend,
             borrow,
             offers.with_yield(date).provider_apr.map_or("-".into(), yearly),
-            token(context, "usdm", date.notes)?,
-            token(context, "usdm", offers.room(date))?,
+            context.show_token("usdm", date.notes)?,
+            context.show_token("usdm", offers.room(date))?,
             state(context, date),
         ]);
     }
@@ -57,7 +56,7 @@ pub fn dates(context: &Context, response: &DatesResponse, offers: &Offers) -> Re
 
 pub fn date(context: &Context, response: &DateResponse, offers: &Offers) -> Result<Table, Failure> {
     let [lend, borrow] = offers.aprs(response).map(|apr| apr.map_or("-".into(), yearly));
-    let usdm = |value| token(context, "usdm", value);
+    let usdm = |value| context.show_token("usdm", value);
     Ok(fields([
         ("maturity", utc(response.date)),
         ("lend rate", lend),
@@ -79,7 +78,7 @@ pub fn loans(context: &Context, loans: &[WithHealth<LoanResponse>], now: u64) ->
         rows.push([
             loan.borrower.to_string(),
             context.show_amount(&loan.asset, loan.loan.collateral),
-            token(context, "usdm", loan.due)?,
+            context.show_token("usdm", loan.due)?,
             if loan.late_after.is_some_and(|time| time < now) { "overdue".into() } else { ratio(health) },
             liquidation_price(health),
             loan.late_after.map_or("not during a recovery".into(), utc),
@@ -90,9 +89,9 @@ pub fn loans(context: &Context, loans: &[WithHealth<LoanResponse>], now: u64) ->
 
 pub fn account(context: &Context, response: &AccountResponse) -> Result<Table, Failure> {
     Ok(fields([
-        ("notes", token(context, "usdm", response.notes)?),
+        ("notes", context.show_token("usdm", response.notes)?),
         ("pool shares", decimal(response.units, 6)),
-        ("received for notes", token(context, "usdm", response.received)?),
+        ("received for notes", context.show_token("usdm", response.received)?),
     ]))
 }
 
@@ -102,8 +101,8 @@ pub fn collateral(context: &Context, response: &CollateralResponse) -> Result<Ta
         rows.push([
             context.symbol(&entry.asset),
             entry.level.number().to_string(),
-            token(context, "usdm", entry.debt)?,
-            token(context, "usdm", entry.cap)?,
+            context.show_token("usdm", entry.debt)?,
+            context.show_token("usdm", entry.cap)?,
             if entry.open { "open" } else { "closed" }.into(),
         ]);
     }
@@ -112,17 +111,17 @@ pub fn collateral(context: &Context, response: &CollateralResponse) -> Result<Ta
 
 pub fn lend_receipt(context: &Context, date: u64, receipt: &LendReceipt) -> Result<Table, Failure> {
     Ok(fields([
-        ("you pay now", token(context, "usdm", receipt.cost)?),
-        ("you get", format!("{} on {}", token(context, "usdm", receipt.notes)?, day(date))),
+        ("you pay now", context.show_token("usdm", receipt.cost)?),
+        ("you get", format!("{} on {}", context.show_token("usdm", receipt.notes)?, day(date))),
         ("yield", yearly(receipt.yearly)),
     ]))
 }
 
 pub fn sell_receipt(context: &Context, receipt: &SellReceipt, min: Uint128) -> Result<Table, Failure> {
     Ok(fields([
-        ("notes sold", token(context, "usdm", receipt.notes)?),
-        ("you get now", token(context, "usdm", receipt.usdm)?),
-        ("at least", token(context, "usdm", min)?),
+        ("notes sold", context.show_token("usdm", receipt.notes)?),
+        ("you get now", context.show_token("usdm", receipt.usdm)?),
+        ("at least", context.show_token("usdm", min)?),
         ("cost", yearly(receipt.yearly)),
     ]))
 }
@@ -135,8 +134,8 @@ pub fn roll_receipt(
     notes: Uint128,
 ) -> Result<Table, Failure> {
     Ok(fields([
-        ("cost to repay old debt", token(context, "usdm", receipt.cost)?),
-        ("new debt", format!("{} on {}", token(context, "usdm", notes)?, day(date))),
+        ("cost to repay old debt", context.show_token("usdm", receipt.cost)?),
+        ("new debt", format!("{} on {}", context.show_token("usdm", notes)?, day(date))),
     ]))
 }
 
@@ -146,7 +145,7 @@ pub fn provide_receipt(
     own: Uint128,
     max_own: Uint128,
 ) -> Result<Table, Failure> {
-    let usdm = |value| token(context, "usdm", value);
+    let usdm = |value| context.show_token("usdm", value);
     Ok(fields([
         ("notes bought", format!("{} for {}", usdm(receipt.bought)?, usdm(receipt.cost)?)),
         ("from your own notes", format!("{}, at most {}", usdm(own)?, usdm(max_own)?)),
@@ -158,9 +157,9 @@ pub fn provide_receipt(
 pub fn borrow_receipt(context: &Context, quote: &WithHealth<BorrowReceipt>) -> Result<Table, Failure> {
     let WithHealth { inner: receipt, health } = quote;
     Ok(fields([
-        ("you get now", token(context, "usdm", receipt.usdm)?),
+        ("you get now", context.show_token("usdm", receipt.usdm)?),
         ("cost", yearly(receipt.yearly)),
-        ("your debt at maturity", token(context, "usdm", receipt.loan.debt)?),
+        ("your debt at maturity", context.show_token("usdm", receipt.loan.debt)?),
         ("health", ratio(health)),
         ("liquidation price", liquidation_price(health)),
     ]))
@@ -168,14 +167,14 @@ pub fn borrow_receipt(context: &Context, quote: &WithHealth<BorrowReceipt>) -> R
 
 pub fn repay_receipt(context: &Context, receipt: &RepayReceipt, max: Uint128) -> Result<Table, Failure> {
     Ok(fields([
-        ("you pay now", token(context, "usdm", receipt.cost)?),
-        ("at most", token(context, "usdm", max)?),
-        ("remaining debt", token(context, "usdm", receipt.loan.debt)?),
+        ("you pay now", context.show_token("usdm", receipt.cost)?),
+        ("at most", context.show_token("usdm", max)?),
+        ("remaining debt", context.show_token("usdm", receipt.loan.debt)?),
     ]))
 }
 
 pub fn reserve(context: &Context, response: &ReserveResponse) -> Result<Table, Failure> {
-    let usdm = |value| token(context, "usdm", value);
+    let usdm = |value| context.show_token("usdm", value);
     Ok(fields([
         ("reserve", usdm(response.reserve)?),
         ("funded", usdm(response.funded)?),
@@ -191,7 +190,7 @@ pub fn auction(context: &Context, collateral: &Asset, receipt: &AuctionReceipt) 
     Ok(fields([
         ("last call", receipt.last_call.map_or("none, so it has not started".into(), utc)),
         ("hours elapsed", format!("{} of {}", receipt.elapsed / 3_600, AUCTION_END / 3_600)),
-        ("max bid", token(context, "usdm", receipt.max_bid)?),
+        ("max bid", context.show_token("usdm", receipt.max_bid)?),
         ("buys", context.show_amount(collateral, receipt.lot)),
     ]))
 }
@@ -202,8 +201,8 @@ pub fn liquidate_receipt(
     receipt: &LiquidateReceipt,
 ) -> Result<Table, Failure> {
     Ok(fields([
-        ("you pay", token(context, "usdm", receipt.paid)?),
+        ("you pay", context.show_token("usdm", receipt.paid)?),
         ("you get", context.show_amount(collateral, receipt.taken)),
-        ("remaining debt", token(context, "usdm", receipt.loan.debt)?),
+        ("remaining debt", context.show_token("usdm", receipt.loan.debt)?),
     ]))
 }

@@ -8,8 +8,8 @@ use mars_client::trade::{Purpose, trusted};
 use mars_client::tx::message;
 use mars_format::figures::day;
 use mars_types::fixed_income::{
-    AccountResponse, BorrowReceipt, Cw20HookMsg, ExecuteMsg, LendReceipt, LoanResponse, QueryMsg,
-    RepayReceipt, RollReceipt, SellReceipt, Size,
+    BorrowReceipt, Cw20HookMsg, ExecuteMsg, LoanResponse, QueryMsg, RepayReceipt, RollReceipt, SellReceipt,
+    Size,
 };
 use mars_types::{RefusalCode, Simulation, events};
 use serde::de::DeserializeOwned;
@@ -20,8 +20,8 @@ use super::health::{self, WithHealth};
 use super::limits::{Side, Trade};
 use super::show::{borrow_receipt, lend_receipt, roll_receipt, sell_receipt};
 use super::{bad_debt, claim, liquidate, provide, repay};
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::receipt::event::show_income;
@@ -33,7 +33,7 @@ const TOLERANCE: u128 = 100;
 
 impl Notes {
     pub async fn run(self, context: &Context) -> Outcome {
-        let network = context.network().ok();
+        let network = context.network_file().ok();
         if matches!(self, Self::Sell { .. } | Self::Borrow { .. } | Self::Roll { .. })
             && let Some(usdm) = network.and_then(|it| it.cw20_asset(&it.contract("usdm").ok()?.address))
         {
@@ -81,8 +81,7 @@ impl Notes {
             Self::Take { date, amount, tx } => return take(context, date, &amount, &tx).await,
             Self::Withdraw { date: NoteDate(date), tx } => {
                 let address = tx.sender(context)?.to_string();
-                let query = QueryMsg::Account { date, address };
-                let has: AccountResponse = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
+                let has = context.loans().account(date, address).await?;
                 let msg = ExecuteMsg::Withdraw { date, units: has.units, recipient: None };
                 let receipt = Box::new(show_income::<events::TermWithdrawn>);
                 return execute(context, &tx, FIXED_INCOME, &msg, receipt).await;
@@ -136,7 +135,7 @@ impl Notes {
 
 impl Call {
     pub(super) async fn deadline(&self, context: &Context) -> Result<u64, Failure> {
-        Ok(self.deadline.after(context.now().await?))
+        Ok(context.time(self.deadline).await?)
     }
 }
 
@@ -151,7 +150,7 @@ impl Loan {
 
 /// Simulates a message. Fails if the contract would reject it.
 pub(super) async fn simulate<T: DeserializeOwned>(context: &Context, query: &QueryMsg) -> Result<T, Failure> {
-    let response: Simulation<T> = ask(context, &context.chain()?, FIXED_INCOME, query).await?;
+    let response: Simulation<T> = context.ask(FIXED_INCOME, query).await?;
     response.result().map_err(Failure::would_refuse)
 }
 
@@ -162,9 +161,9 @@ pub(super) async fn send(
     expected: Output,
     receipt: Receipt,
 ) -> Outcome {
-    let contract = &context.network()?.contract(FIXED_INCOME)?.address;
+    let contract = context.contract(FIXED_INCOME)?;
     let messages = vec![message::execute(tx.sender(context)?.as_ref(), contract, msg, vec![])?];
-    submit(context, context.chain()?, tx, Draft { messages, expected: Some(expected), receipt }).await
+    submit(context, tx, Draft { messages, expected: Some(expected), receipt }).await
 }
 
 pub(super) async fn send_usdm(
@@ -175,10 +174,9 @@ pub(super) async fn send_usdm(
     expected: Option<Output>,
     receipt: Receipt,
 ) -> Outcome {
-    let network = context.network()?;
-    let (token, contract) = (&network.contract("usdm")?.address, &network.contract(FIXED_INCOME)?.address);
+    let (token, contract) = (context.contract("usdm")?, context.contract(FIXED_INCOME)?);
     let message = send_token(context, tx, token, contract, usdm, hook)?;
-    submit(context, context.chain()?, tx, Draft { messages: vec![message], expected, receipt }).await
+    submit(context, tx, Draft { messages: vec![message], expected, receipt }).await
 }
 
 /// The slippage tolerated on this amount of interest.
@@ -194,8 +192,7 @@ async fn lend(
     call: &Call,
 ) -> Outcome {
     let usdm = of_token(context, amount, "usdm")?.value;
-    let query = QueryMsg::SimulateLend { date, size: Size::Usdm(usdm) };
-    let simulated: Simulation<LendReceipt> = ask(context, &context.chain()?, FIXED_INCOME, &query).await?;
+    let simulated = context.loans().simulate_lend(date, Size::Usdm(usdm)).await?;
     let receipt = simulated.result().map_err(|refusal| {
         let no_loans = matches!(refusal.code, RefusalCode::LiquidityShort | RefusalCode::NotFound);
         let advice = no_loans.then(|| {
@@ -269,8 +266,7 @@ async fn borrow(
         let quote = WithHealth { inner: receipt, health };
         expected = Some(Output::new(json_of(&quote)?, borrow_receipt(context, &quote)?));
     }
-    let (deadline, contract) =
-        (call.deadline(context).await?, &context.network()?.contract(FIXED_INCOME)?.address);
+    let (deadline, contract) = (call.deadline(context).await?, context.contract(FIXED_INCOME)?);
     let message = match collateral.asset.cw20_address() {
         Some(token) => {
             let hook = Cw20HookMsg::Borrow { date, notes, min_out, deadline, recipient: None };
@@ -288,17 +284,16 @@ async fn borrow(
         Some(_) => Box::new(show_income::<events::Borrowed>),
         None => Box::new(show_income::<events::CollateralMoved>),
     };
-    submit(context, context.chain()?, tx, Draft { messages: vec![message], expected, receipt }).await
+    submit(context, tx, Draft { messages: vec![message], expected, receipt }).await
 }
 
 async fn take(context: &Context, NoteDate(date): NoteDate, amount: &str, tx: &TxArgs) -> Outcome {
     let amount = context.amount(amount)?;
     if tx.flags.simulates() {
         let borrower = tx.sender(context)?.to_string();
-        let query = QueryMsg::Loan { date, asset: (&amount.asset).into(), borrower };
         // Without a loan, the simulation of the transaction gives the better error.
         if let Ok(LoanResponse { asset, mut loan, .. }) =
-            ask(context, &context.chain()?, FIXED_INCOME, &query).await
+            context.loans().loan(date, (&amount.asset).into(), borrower).await
             && !loan.debt.is_zero()
         {
             loan.collateral = loan.collateral.saturating_sub(amount.value);
@@ -332,7 +327,7 @@ async fn roll(
         Trade { date: to, side: Side::Sell, notes: receipt.notes, usdm: receipt.usdm },
     ];
     limits.check(context, Purpose::Trade, &trades).await?;
-    let pool = ask(context, &context.chain()?, FIXED_INCOME, &QueryMsg::Date { date: from }).await?;
+    let pool = context.loans().date(from).await?;
     repay::warn_of_lost_interest(context, &pool, &old, context.now().await?)?;
     health::check(context, to, &trusted(asset.clone()), receipt.loan).await?;
     let notes = receipt.notes.saturating_add(limits.margin(receipt.notes, receipt.usdm));

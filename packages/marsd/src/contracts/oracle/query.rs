@@ -1,15 +1,14 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
 use mars_client::io::json::json_of;
 use mars_client::network::names::ORACLE;
 use mars_format::figures::{count, grouped, length, percent, span, utc};
 use mars_inspect::oracle::reports::{Ignored, reports, sources, why_no_price};
 use mars_inspect::switches::until;
-use mars_types::oracle::{InspectResponse, MarketResponse, PriceResponse, PricesResponse, QueryMsg, Source};
+use mars_types::oracle::Source;
 use mars_types::{AssetUnchecked, Price};
 
 use super::show::price_table;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 use crate::output::Output;
@@ -54,17 +53,15 @@ pub enum Oracle {
 }
 
 impl Oracle {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Price { asset } => {
-                let query = QueryMsg::Price { asset: context.asset_id(&asset)? };
-                let response: PriceResponse = ask(context, chain, ORACLE, &query).await?;
+                let response = context.oracle().price(context.asset_id(&asset)?).await?;
                 let json = json_of(&response)?;
-                Ok(Output::new(json, price_table(context, chain, &[response]).await?))
+                Ok(Output::new(json, price_table(context, &[response]).await?))
             }
             Self::Inspect { asset } => {
-                let query = QueryMsg::Inspect { asset: context.asset_id(&asset)? };
-                let response: InspectResponse = ask(context, chain, ORACLE, &query).await?;
+                let response = context.oracle().inspect(context.asset_id(&asset)?).await?;
                 let mut rows: Vec<[String; 3]> = response
                     .path
                     .iter()
@@ -88,7 +85,7 @@ impl Oracle {
                 }
                 for verdict in &response.verdicts {
                     let state = match &verdict.refusal {
-                        Some(refusal) => why_no_price(context, chain, &response.asset, refusal).await,
+                        Some(refusal) => why_no_price(context, &response.asset, refusal).await,
                         None => "open".into(),
                     };
                     rows.push(["for".into(), format!("{:?}", verdict.action).to_lowercase(), state]);
@@ -97,24 +94,22 @@ impl Oracle {
             }
             Self::Prices { assets } => {
                 let assets = if assets.is_empty() {
-                    sources(context, chain).await?.sources.into_iter().map(|s| s.asset.into()).collect()
+                    sources(context).await?.sources.into_iter().map(|s| s.asset.into()).collect()
                 } else {
                     assets
                         .iter()
                         .map(|name| context.asset_id(name))
                         .collect::<Result<Vec<AssetUnchecked>, _>>()?
                 };
-                let query = QueryMsg::Prices { assets, market: None };
-                let response: PricesResponse = ask(context, chain, ORACLE, &query).await?;
-                Ok(Output::new(json_of(&response)?, price_table(context, chain, &response.prices).await?))
+                let response = context.oracle().prices(assets, None).await?;
+                Ok(Output::new(json_of(&response)?, price_table(context, &response.prices).await?))
             }
             Self::Market { asset } => {
-                let query = QueryMsg::Market { asset: context.asset_id(&asset)? };
-                let response: MarketResponse = ask(context, chain, ORACLE, &query).await?;
+                let response = context.oracle().market(context.asset_id(&asset)?).await?;
                 Ok(fields_of(json_of(&response)?))
             }
             Self::Sources => {
-                let response = sources(context, chain).await?;
+                let response = sources(context).await?;
                 let now = context.now().await?;
                 let rows = response.sources.iter().map(|entry| {
                     let kind = match &entry.source {
@@ -146,7 +141,7 @@ impl Oracle {
                 Ok(Output::new(json_of(&response)?, list(&["asset", "source", "pause"], rows)))
             }
             Self::Feeds { asset } => {
-                let reports = reports(context, chain, &context.asset_id(&asset)?).await?;
+                let reports = reports(context, &context.asset_id(&asset)?).await?;
                 let rows = reports.feeds.feeds.iter().map(|report| {
                     let state = match reports.ignored(report) {
                         None => "counts".into(),
@@ -159,9 +154,9 @@ impl Oracle {
                 });
                 Ok(Output::new(json_of(&reports.feeds)?, list(&["feeder", ">price", "time", "state"], rows)))
             }
-            Self::Config => ContractQuery::Config.run(context, chain, ORACLE).await,
-            Self::Ownership => ContractQuery::Ownership.run(context, chain, ORACLE).await,
-            Self::Invariants => ContractQuery::Invariants.run(context, chain, ORACLE).await,
+            Self::Config => ContractQuery::Config.run(context, ORACLE).await,
+            Self::Ownership => ContractQuery::Ownership.run(context, ORACLE).await,
+            Self::Invariants => ContractQuery::Invariants.run(context, ORACLE).await,
         }
     }
 }

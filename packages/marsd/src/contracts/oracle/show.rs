@@ -1,4 +1,3 @@
-use mars_client::chain::Chain;
 use mars_format::figures::grouped;
 use mars_inspect::oracle::reports::{price_age, sources, why_no_price};
 use mars_types::oracle::PriceResponse;
@@ -7,12 +6,8 @@ use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::table::{Table, list};
 
-pub async fn price_table(
-    context: &Context,
-    chain: &Chain,
-    prices: &[PriceResponse],
-) -> Result<Table, Failure> {
-    let sources = sources(context, chain).await?;
+pub async fn price_table(context: &Context, prices: &[PriceResponse]) -> Result<Table, Failure> {
+    let sources = sources(context).await?;
     let mut rows = Vec::new();
     for entry in prices {
         let symbol = context.symbol(&entry.asset);
@@ -24,7 +19,7 @@ pub async fn price_table(
             }
             (None, refusal) => {
                 let why = match refusal {
-                    Some(refusal) => why_no_price(context, chain, &entry.asset, refusal).await,
+                    Some(refusal) => why_no_price(context, &entry.asset, refusal).await,
                     None => String::new(),
                 };
                 [symbol, "-".into(), "-".into(), "-".into(), why]

@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use cosmwasm_std::Decimal;
-use mars_client::chain::{Chain, Included};
+use mars_client::chain::Included;
 use mars_client::io::decimal;
 use mars_client::io::moment::{interval, seconds};
 use mars_client::network::names::ORACLE;
@@ -126,7 +126,7 @@ impl SetSource {
         }
         let mut sources = vec![];
         if !self.pools.is_empty() {
-            let swap = context.network()?.contract("swap")?.address.clone();
+            let swap = context.contract("swap")?.to_string();
             sources.push(SourceUnchecked::Twap {
                 swap,
                 pools: self.pools.clone(),
@@ -163,25 +163,25 @@ impl Feed {
     async fn run(self, context: &Context) -> Outcome {
         let quotes: Vec<Quote> =
             self.prices.iter().map(|text| quote(context, text)).collect::<Result<_, _>>()?;
-        let chain = context.chain()?.impatient();
-        let oracle = context.network()?.contract(ORACLE)?.address.clone();
+        let context = &context.on(context.chain().clone().impatient());
+        let oracle = context.contract(ORACLE)?.to_string();
         if self.flags.generate_only {
             let [from] = self.from.as_slice() else {
                 return Err(Failure::usage("--generate-only prints one transaction, so it takes one --from"));
             };
-            return self.submit_for(context, &chain, &oracle, &quotes, from).await;
+            return self.submit_for(context, &oracle, &quotes, from).await;
         }
         if self.flags.dry_run {
-            return self.preview(context, &chain, &oracle, &quotes).await;
+            return self.preview(context, &oracle, &quotes).await;
         }
-        let chain_id = context.checked_status(&chain).await?.chain_id;
+        let chain_id = context.checked_status().await?.chain_id;
         let mut signers = Vec::new();
         for from in &self.from {
-            let signer = context.signer(chain.clone(), &chain_id, &context.key(from)?)?;
+            let signer = context.signer(&chain_id, &context.key(from)?)?;
             signers.push((from.clone(), signer.with_fee_granter(self.flags.fee_granter(context)?)));
         }
         let Some(every) = self.every else {
-            return self.report_once(context, &chain, &oracle, &signers, &quotes).await;
+            return self.report_once(context, &oracle, &signers, &quotes).await;
         };
         let mut stop = std::pin::pin!(termination()?);
         let mut interval = tokio::time::interval(every);
@@ -191,7 +191,7 @@ impl Feed {
                 () = &mut stop => return Ok(Output::nothing()),
                 outcome = async {
                     interval.tick().await;
-                    self.report_once(context, &chain, &oracle, &signers, &quotes).await
+                    self.report_once(context, &oracle, &signers, &quotes).await
                 } => outcome,
             };
             let outcome = match outcome {
@@ -208,7 +208,7 @@ impl Feed {
                 }
                 // Errors of the chain may be temporary. Errors in the arguments are not.
                 Err(Failure::Client(error)) if is_temporary(error.kind()) => {
-                    Failure::Client(error).print(context.globals.style(), Some(context));
+                    Failure::Client(error).print(context.globals.style(), Some((context, &context.subject)));
                 }
                 Err(failure) => return Err(failure),
             }
@@ -219,17 +219,16 @@ impl Feed {
     async fn report_once(
         &self,
         context: &Context,
-        chain: &Chain,
         oracle: &str,
         signers: &[(String, Signer)],
         quotes: &[Quote],
     ) -> Outcome {
-        let time = report_time(context, chain).await?;
+        let time = report_time(context).await?;
         let report = |progress| report_progress(context, progress);
         let mut sent = Vec::new();
         for (name, signer) in signers {
             let messages = vec![feed_message(signer.address().as_ref(), oracle, quotes, time)?];
-            let txhash = match self.flags.plan(context, chain, signer, None, messages).await {
+            let txhash = match self.flags.plan(context, signer, None, messages).await {
                 Ok(plan) => signer.broadcast(&plan.messages, &plan.options, &report).await,
                 Err(Failure::Client(error)) => Err(*error),
                 Err(failure) => return Err(failure),
@@ -241,7 +240,9 @@ impl Feed {
         let mut failures = Vec::new();
         for (name, txhash) in sent {
             let included = match txhash.or_else(mars_client::Error::into_pending) {
-                Ok(txhash) => chain.wait(&txhash, self.flags.timeout).await.and_then(Included::success),
+                Ok(txhash) => {
+                    context.chain().wait(&txhash, self.flags.timeout).await.and_then(Included::success)
+                }
                 Err(error) => Err(error),
             };
             match included {
@@ -271,39 +272,34 @@ impl Feed {
     }
 
     /// Shows the transaction of every key without sending it.
-    async fn preview(&self, context: &Context, chain: &Chain, oracle: &str, quotes: &[Quote]) -> Outcome {
+    async fn preview(&self, context: &Context, oracle: &str, quotes: &[Quote]) -> Outcome {
         let mut json = Vec::new();
         let mut texts = Vec::new();
         for from in &self.from {
-            let shown = self.submit_for(context, chain, oracle, quotes, from).await?;
+            let shown = self.submit_for(context, oracle, quotes, from).await?;
             json.push(shown.json().clone());
             texts.push(shown.text().to_string());
         }
         Ok(Output::new(json.into(), texts.join("\n")))
     }
 
-    async fn submit_for(
-        &self,
-        context: &Context,
-        chain: &Chain,
-        oracle: &str,
-        quotes: &[Quote],
-        from: &str,
-    ) -> Outcome {
+    async fn submit_for(&self, context: &Context, oracle: &str, quotes: &[Quote], from: &str) -> Outcome {
         let time = context.now().await?;
         let flags = self.flags.clone();
         let args =
             TxArgs { from: from.into(), on_behalf_of: None, impersonate: false, flags, no_wait: false };
         let draft = Draft::of(vec![feed_message(args.sender(context)?.as_ref(), oracle, quotes, time)?]);
-        submit(context, chain.clone(), &args, draft).await
+        submit(context, &args, draft).await
     }
 }
 
 /// The time to put on reports. The oracle takes one report a second from a feeder, so if the latest block is of this
 /// second, it may hold that report already, and this waits for the next.
-async fn report_time(context: &Context, chain: &Chain) -> Result<u64, Failure> {
+async fn report_time(context: &Context) -> Result<u64, Failure> {
     let now = context.now().await?;
-    if now > chain.status().await?.block_time || !chain.waits_for_txs().await.unwrap_or(false) {
+    if now > context.chain().status().await?.block_time
+        || !context.chain().waits_for_txs().await.unwrap_or(false)
+    {
         return Ok(now);
     }
     tokio::time::sleep(std::time::Duration::from_secs(1)).await;

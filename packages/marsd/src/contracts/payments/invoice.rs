@@ -9,7 +9,6 @@ use mars_client::checkout::invoice::SignedInvoice;
 use mars_client::io::atomic_file;
 use mars_client::io::moment::Moment;
 use mars_client::network::names::PAYMENTS;
-use mars_inspect::view::token;
 use mars_types::payments::{self, PayReceipt, QueryMsg};
 use mars_types::{AssetUnchecked, RefusalCode, Simulation};
 use qrcode::render::svg;
@@ -20,7 +19,7 @@ use serde_json::json;
 use super::details::with_details;
 use super::lookup::payment_of;
 use super::price::PriceArgs;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::fields;
@@ -70,23 +69,22 @@ impl Invoice {
                 self.page
             )));
         }
-        let chain = context.chain()?;
-        let status = context.checked_status(&chain).await?;
+        let status = context.checked_status().await?;
         let (usdm, price) = self.price.due(context).await?;
         let invoice = payments::Invoice {
             merchant: self.merchant,
             id: self.id,
             usdm,
-            expiry: self.expires.after(context.now().await?),
+            expiry: context.time(self.expires).await?,
         };
         invoice.check().map_err(|error| Failure::usage(error.to_string()))?;
-        let (contract, id) = (context.network()?.contract(PAYMENTS)?.address.clone(), invoice.id.clone());
+        let (contract, id) = (context.contract(PAYMENTS)?.to_string(), invoice.id.clone());
         let till = context.open(&context.key(&self.till)?)?;
         let Self { description, reference, return_url, .. } = self;
         let details = Details { description, reference, return_url, price };
         let issued = details.issue(&till, &status.chain_id, &contract, invoice)?;
         assert_payable(context, &issued.signed, &self.till, self.gift).await?;
-        if let Some(twin) = payment_of(context, &chain, self.merchant, &id).await?.payment {
+        if let Some(twin) = payment_of(context, self.merchant, &id).await?.payment {
             return Err(Failure::Guarded {
                 message: format!("the invoice {} has already been paid", twin.invoice),
                 hint: "every invoice needs its own --id".into(),
@@ -104,7 +102,7 @@ impl Invoice {
         // Terminals mostly show light text on a dark background.
         let shown = code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build();
         let invoice = &issued.signed.invoice;
-        let table = fields([("invoice", invoice.id.clone()), ("amount", token(context, "usdm", usdm)?)]);
+        let table = fields([("invoice", invoice.id.clone()), ("amount", context.show_token("usdm", usdm)?)]);
         let output =
             Output::new(json!({"link": link, "invoice": invoice}), format!("{link}\n\n{shown}\n{table}"));
         Ok(with_details(output, &issued.details).with_brief(link))
@@ -121,11 +119,11 @@ async fn assert_payable(
     let query = QueryMsg::SimulatePay {
         invoice: signed.invoice.clone(),
         signature: signed.signature.clone().into(),
-        asset: AssetUnchecked::cw20(&context.network()?.contract("usdm")?.address),
+        asset: AssetUnchecked::cw20(context.contract("usdm")?),
         amount: signed.invoice.usdm,
         route: vec![],
     };
-    let simulation: Simulation<PayReceipt> = ask(context, &context.chain()?, PAYMENTS, &query).await?;
+    let simulation: Simulation<PayReceipt> = context.payments().query(&query).await?;
     let merchant = signed.invoice.merchant;
     let receipt = simulation.result().map_err(|refusal| {
         let advice = match refusal.code {

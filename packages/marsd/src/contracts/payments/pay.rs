@@ -2,15 +2,14 @@
 
 use clap::Args;
 use cosmwasm_std::Uint128;
-use mars_client::chain::{Chain, Included};
+use mars_client::chain::Included;
 use mars_client::checkout::invoice::SignedInvoice;
 use mars_client::checkout::{Details, Funding, Payment};
 use mars_client::keyring::Backend;
 use mars_client::network::amount::Amount;
-use mars_client::network::names::{PAYMENTS, TREASURY};
 use mars_client::trade::{Purpose, Quote, compare_payments, with_margin};
 use mars_format::percent::{Percent, SLIPPAGE, slippage};
-use mars_types::payments::{MerchantResponse, PayReceipt, QueryMsg};
+use mars_types::payments::{PayReceipt, QueryMsg};
 use mars_types::swap::Hop;
 use mars_types::treasury::{self, MintReceipt};
 use mars_types::{AssetUnchecked, Refusal, RefusalCode, Simulation};
@@ -18,7 +17,7 @@ use mars_types::{AssetUnchecked, Refusal, RefusalCode, Simulation};
 use super::details::with_details;
 use super::lookup::{check_network, payment_of_link};
 use super::show::{paid, payment_expected};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
 use crate::submit::balance::Funds;
@@ -53,21 +52,20 @@ impl Pay {
         let signed = SignedInvoice::parse(&self.link).map_err(|error| Failure::usage(error.to_string()))?;
         let refund_to =
             self.refund_to.as_deref().map(|account| self.gift.payee(context, account)).transpose()?;
-        let (network, chain) = (context.network()?, context.chain()?);
-        check_network(context, &chain, &signed).await?;
+        let network = context.network_file()?;
+        check_network(context, &signed).await?;
         let offer = self.with.as_deref().map(|with| context.amount(with)).transpose()?;
-        let (usdm, due) = (AssetUnchecked::cw20(&network.contract("usdm")?.address), signed.invoice.usdm);
-        if let Some(refusal) = refusal(context, &chain, &signed, usdm.clone(), due, vec![]).await? {
+        let (usdm, due) = (AssetUnchecked::cw20(context.contract("usdm")?), signed.invoice.usdm);
+        if let Some(refusal) = refusal(context, &signed, usdm.clone(), due, vec![]).await? {
             if refusal.code == RefusalCode::Duplicate
-                && payment_of_link(context, &chain, &signed).await?.payment.is_none()
+                && payment_of_link(context, &signed).await?.payment.is_none()
             {
                 let advice = Some("ask the shop for a new invoice".into());
                 return Err(Failure::WouldRefuse { refusal: Box::new(refusal), advice });
             }
             return Err(Failure::would_refuse(refusal));
         }
-        let query = QueryMsg::Merchant { merchant: signed.invoice.merchant };
-        let shop: MerchantResponse = ask(context, &chain, PAYMENTS, &query).await?;
+        let shop = context.payments().merchant(signed.invoice.merchant).await?;
         let details = Details::verify(&self.link, &signed, &shop.details.keys)?;
         self.gift.payee(context, shop.details.payout.as_str())?;
 
@@ -77,13 +75,13 @@ impl Pay {
             (None, due.min(offer.value))
         } else {
             context.subject.trades(&offer.asset, &context.asset(&usdm.to_string())?);
-            let (quote, amount) = self.quote(context, &chain, &offer, due).await?;
+            let (quote, amount) = self.quote(context, &offer, due).await?;
             (Some(quote), amount)
         };
         let (funding, cost) =
             quote.as_ref().map_or((Funding::Usdm, due), |it| (Funding::of(it), it.pays.amount));
         let payment = Payment { funding, asset, amount, refund_to };
-        check_amount(context, &chain, &signed, &payment, cost).await?;
+        check_amount(context, &signed, &payment, cost).await?;
         let expected = payment_expected(context, &shop, &signed.invoice, cost, &payment)?;
         let expected = with_details(price::with_loss(expected, quote.as_ref()), &details);
         // A dry run and the request for confirmation show it anyway.
@@ -94,30 +92,28 @@ impl Pay {
         let receipt = Box::new(move |context: &Context, tx: &Included| {
             paid(context, tx).map(|paid| with_details(paid, &details))
         });
-        submit(context, chain, &self.tx, Draft { messages, expected: Some(expected), receipt }).await
+        submit(context, &self.tx, Draft { messages, expected: Some(expected), receipt }).await
     }
 
     /// The way to get the USDM, and what to send: its cost plus slippage, as far as `--with` and the balance allow.
     async fn quote(
         &self,
         context: &Context,
-        chain: &Chain,
         offer: &Amount,
         due: Uint128,
     ) -> Result<(Quote, Uint128), Failure> {
-        let (network, asset) = (context.network()?, AssetUnchecked::from(&offer.asset));
-        let all = compare_payments(chain, network, &asset, due).await?;
+        let asset = AssetUnchecked::from(&offer.asset);
+        let all = compare_payments(context, &asset, due).await?;
         let goal = format!("pay this invoice with {}", offer.asset.symbol);
         let quote = price::choose(context, &all, &self.price.limits(Purpose::Payment), &goal)?;
         let max = Funds::query(context, &self.tx, &asset).await?.affordable(quote.pays.amount, offer.value);
-        Ok((quote.clone(), with_margin(chain, network, quote, self.slippage.fraction(), max).await?))
+        Ok((quote.clone(), with_margin(context, quote, self.slippage.fraction(), max).await?))
     }
 }
 
 /// Fails with the contract's own refusal if `--with` is below the cost.
 async fn check_amount(
     context: &Context,
-    chain: &Chain,
     signed: &SignedInvoice,
     payment: &Payment,
     cost: Uint128,
@@ -126,12 +122,12 @@ async fn check_amount(
     let advice = (amount < cost)
         .then(|| format!("the invoice costs {}; raise --with", context.show_amount(&asset, cost)));
     let refusal = match funding {
-        Funding::Usdm => refusal(context, chain, signed, asset, amount, vec![]).await?,
-        Funding::Swap(route) => refusal(context, chain, signed, asset, amount, route).await?,
+        Funding::Usdm => refusal(context, signed, asset, amount, vec![]).await?,
+        Funding::Swap(route) => refusal(context, signed, asset, amount, route).await?,
         Funding::Mint => {
             let min_out = Some(signed.invoice.usdm);
             let query = treasury::QueryMsg::SimulateMint { asset, amount, min_out, deadline: None };
-            ask::<Simulation<MintReceipt>>(context, chain, TREASURY, &query).await?.refusal
+            context.treasury().query::<Simulation<MintReceipt>>(&query).await?.refusal
         }
     };
     refusal.map_or(Ok(()), |refusal| Err(Failure::WouldRefuse { refusal: Box::new(refusal), advice }))
@@ -140,7 +136,6 @@ async fn check_amount(
 /// Why the payments contract would reject this payment.
 async fn refusal(
     context: &Context,
-    chain: &Chain,
     signed: &SignedInvoice,
     asset: AssetUnchecked,
     amount: Uint128,
@@ -148,6 +143,6 @@ async fn refusal(
 ) -> Result<Option<Refusal>, Failure> {
     let (invoice, signature) = (signed.invoice.clone(), signed.signature.clone().into());
     let query = QueryMsg::SimulatePay { invoice, signature, asset, amount, route };
-    let simulation: Simulation<PayReceipt> = ask(context, chain, PAYMENTS, &query).await?;
+    let simulation: Simulation<PayReceipt> = context.payments().query(&query).await?;
     Ok(simulation.refusal)
 }

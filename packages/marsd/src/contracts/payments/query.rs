@@ -1,10 +1,8 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
 use mars_client::checkout::invoice::SignedInvoice;
-use mars_client::contracts::list::{self, PAGE};
 use mars_client::io::json::json_of;
 use mars_client::network::names::PAYMENTS;
-use mars_inspect::view::token;
+use mars_client::protocol::list::PAGE;
 use mars_types::payments::{MerchantsResponse, PaymentResponse, PaymentsResponse, QueryMsg};
 
 use super::lookup::{check_network, payment_of, payment_of_link};
@@ -46,50 +44,51 @@ pub enum Payments {
 }
 
 impl Payments {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Merchants => {
-                let contract = &context.network()?.contract(PAYMENTS)?.address;
-                let answer = MerchantsResponse { merchants: list::merchants(chain, contract).await? };
+                let contract = context.contract(PAYMENTS)?;
+                let answer = MerchantsResponse { merchants: context.payments().all_merchants().await? };
                 Ok(Output::new(json_of(&answer)?, merchants(context, &answer.merchants)?))
             }
-            Self::Invoice { merchant, id } => check_invoice(context, chain, merchant, &id).await,
+            Self::Invoice { merchant, id } => check_invoice(context, merchant, &id).await,
             Self::List { merchant, start_after, limit } => {
-                let contract = &context.network()?.contract(PAYMENTS)?.address;
+                let contract = context.contract(PAYMENTS)?;
                 let after = |last: Option<&PaymentResponse>| QueryMsg::Payments {
                     merchant,
                     start_after: last.map(|last| last.payment).or(start_after),
                     limit: PAGE,
                 };
-                let (entries, more) =
-                    limit.list(chain, contract, after, |page: PaymentsResponse| page.payments).await?;
+                let (entries, more) = limit
+                    .list(context.chain(), contract, after, |page: PaymentsResponse| page.payments)
+                    .await?;
                 let answer = PaymentsResponse { payments: entries };
                 Ok(Output::new(json_of(&answer)?, payments(context, &answer.payments)?).with_more(more))
             }
-            Self::Statement(statement) => statement.run(context, chain).await,
-            Self::Contract(query) => query.run(context, chain, PAYMENTS).await,
+            Self::Statement(statement) => statement.run(context).await,
+            Self::Contract(query) => query.run(context, PAYMENTS).await,
         }
     }
 }
 
 /// Succeeds only if the merchant has the invoice's payment, so that a script can deliver on success.
-async fn check_invoice(context: &Context, chain: &Chain, merchant: u32, id_or_link: &str) -> Outcome {
+async fn check_invoice(context: &Context, merchant: u32, id_or_link: &str) -> Outcome {
     let (answer, id) = if id_or_link.contains("#pay=") {
         let signed = SignedInvoice::parse(id_or_link).map_err(|error| Failure::usage(error.to_string()))?;
-        check_network(context, chain, &signed).await?;
+        check_network(context, &signed).await?;
         let issuer = signed.invoice.merchant;
         if issuer != merchant {
             return Err(Failure::usage(format!("the link is for merchant {issuer}, not {merchant}")));
         }
-        (payment_of_link(context, chain, &signed).await?, signed.invoice.id)
+        (payment_of_link(context, &signed).await?, signed.invoice.id)
     } else {
-        (payment_of(context, chain, merchant, id_or_link).await?, id_or_link.into())
+        (payment_of(context, merchant, id_or_link).await?, id_or_link.into())
     };
     let shown = Output::new(json_of(&answer)?, payments(context, answer.payment.as_slice())?);
     let state = match answer.payment {
         None => "is not paid".into(),
         Some(PaymentResponse { usdm, refunded, .. }) if refunded >= usdm => {
-            format!("was refunded in full ({})", token(context, "usdm", refunded)?)
+            format!("was refunded in full ({})", context.show_token("usdm", refunded)?)
         }
         Some(_) => return Ok(shown),
     };

@@ -2,7 +2,6 @@ use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::checkout::{Funding, Payment};
 use mars_format::figures::utc;
-use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::payments::{Invoice, MerchantResponse, PaymentResponse};
 use serde_json::json;
@@ -20,7 +19,7 @@ pub fn merchants(context: &Context, merchants: &[MerchantResponse]) -> Result<Ta
         rows.push([
             merchant.merchant.to_string(),
             merchant.details.payout.to_string(),
-            token(context, "usdm", merchant.paid)?,
+            context.show_token("usdm", merchant.paid)?,
             shop_name::shown(&merchant.details.name),
         ]);
     }
@@ -40,8 +39,8 @@ pub fn payments(context: &Context, payments: &[PaymentResponse]) -> Result<Table
         rows.push([
             payment.payment.to_string(),
             payment.invoice.clone(),
-            token(context, "usdm", payment.usdm)?,
-            token(context, "usdm", payment.refunded)?,
+            context.show_token("usdm", payment.usdm)?,
+            context.show_token("usdm", payment.refunded)?,
             utc(payment.time),
         ]);
     }
@@ -70,7 +69,7 @@ pub fn payment_expected(
         ("merchant", shop.merchant.to_string()),
         ("payout", payout.to_string()),
         ("invoice", invoice.id.clone()),
-        ("amount", token(context, "usdm", invoice.usdm)?),
+        ("amount", context.show_token("usdm", invoice.usdm)?),
         ("costs", costs),
         limit,
     ]);

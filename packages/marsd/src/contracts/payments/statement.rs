@@ -3,12 +3,10 @@
 use std::collections::HashMap;
 
 use clap::Args;
-use mars_client::chain::Chain;
 use mars_client::io::json::json_of;
 use mars_client::network::names::PAYMENTS;
 use mars_client::statement::{self, Format, Period, Request, Status, Zone};
 use mars_format::figures::utc;
-use mars_inspect::view::token;
 
 use crate::context::Context;
 use crate::failure::Outcome;
@@ -30,20 +28,20 @@ pub struct Statement {
 }
 
 impl Statement {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         let Self { merchant, period, time_zone, excel } = self;
-        let network = context.network()?;
+        let network = context.network_file()?;
         // A missing contract is reported even if the node is down.
         network.contract(PAYMENTS)?;
-        context.checked_status(chain).await?;
+        context.checked_status().await?;
         let request = Request { merchant, period, time_zone, sales: HashMap::new() };
-        let found = statement::Statement::read(chain, network, &request).await?;
+        let found = statement::Statement::read(context, &request).await?;
         let statement::Statement { from, to, time_zone, totals, .. } = &found;
         context.say(format!(
             "{from} to {to} in {time_zone}: {} paid, {} in fees, {} refunded",
-            token(context, "usdm", totals.paid)?,
-            token(context, "usdm", totals.fee)?,
-            token(context, "usdm", totals.refunded)?,
+            context.show_token("usdm", totals.paid)?,
+            context.show_token("usdm", totals.fee)?,
+            context.show_token("usdm", totals.refunded)?,
         ));
         if let Some(reason) = why_not_closed(found.status, found.read_at) {
             context.warn(format!("this statement can still change, because {reason}"));

@@ -111,19 +111,16 @@ impl Payments {
                 let payment = match tx.flags.lookup() {
                     Lookup::Nothing => None,
                     // The transaction reports whatever is wrong.
-                    _ => payment_of(context, &context.chain()?, merchant, &invoice)
-                        .await
-                        .ok()
-                        .and_then(|found| found.payment),
+                    _ => payment_of(context, merchant, &invoice).await.ok().and_then(|found| found.payment),
                 };
                 let invoice = payment.map_or(invoice, |payment| payment.invoice);
                 let hook = Cw20HookMsg::Refund { merchant, invoice };
                 let token = usdm.asset.cw20_address().unwrap_or_default();
-                let contract = &context.network()?.contract(PAYMENTS)?.address;
+                let contract = context.contract(PAYMENTS)?;
                 let messages = vec![send_token(context, &tx, token, contract, usdm.value, &hook)?];
                 let receipt = Box::new(show_income::<events::Refunded>);
                 let draft = Draft { messages, expected: None, receipt };
-                return submit(context, context.chain()?, &tx, draft).await;
+                return submit(context, &tx, draft).await;
             }
             Self::Open { name, tills, payout, gift, tx } => {
                 let payout = payout.map(|account| gift.payee(context, &account)).transpose()?;

@@ -3,7 +3,6 @@
 use mars_client::trade::{Comparison, Declined, Limits, Purpose, Unavailable, Way};
 use mars_format::figures::amount_text;
 use mars_format::refusal::refusal_text_about;
-use mars_inspect::view::token;
 
 use super::show::{amounts, dollars, points};
 use crate::context::Context;
@@ -93,7 +92,7 @@ pub fn cannot(context: &Context, Unavailable { way, refusal, capacity, .. }: &Un
         refusal_text_about(refusal, &context.subject)
     });
     let never = capacity
-        .and_then(|most| token(context, "usdm", most).ok())
+        .and_then(|most| context.show_token("usdm", most).ok())
         .map(|most| format!("; waiting does not help, because the limit refills only to {most}"));
     format!("cannot {way}: {}{}", context.with_symbols(&why), never.unwrap_or_default())
 }

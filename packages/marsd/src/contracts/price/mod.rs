@@ -81,7 +81,7 @@ pub fn require_consent(
 
 /// The prices that a check under these limits goes by.
 pub async fn prices(context: &Context, assets: &[Asset], limits: &Limits) -> Result<Prices, Failure> {
-    let prices = Prices::query(&context.chain()?, context.network()?, assets).await;
+    let prices = Prices::query(context, assets).await;
     prices.or_else(|error| without_prices(context, error, limits))
 }
 
@@ -117,7 +117,7 @@ pub fn with_loss(output: Output, quote: Option<&Quote>) -> Output {
 }
 
 async fn appraise(context: &Context, deal: Deal, limits: &Limits) -> Result<Quote, Failure> {
-    let quote = trade::appraise(&context.chain()?, context.network()?, &deal.pays, deal.offer.clone()).await;
+    let quote = trade::appraise(context, &deal.pays, deal.offer.clone()).await;
     quote.or_else(|error| Ok(deal.at(&without_prices(context, error, limits)?)))
 }
 

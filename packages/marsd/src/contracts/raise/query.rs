@@ -1,10 +1,9 @@
 //! Queries for the genesis event and the XMS sale.
 
 use clap::Subcommand;
-use mars_client::chain::Chain;
-use mars_client::contracts::list::PAGE;
 use mars_client::io::json::json_of;
 use mars_client::network::names::{GENESIS, SALE};
+use mars_client::protocol::list::PAGE;
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::{DepositResponse, DepositsResponse};
 use mars_types::{Asset, Simulation, genesis, sale};
@@ -12,7 +11,7 @@ use serde_json::json;
 
 use super::show::{deposits, genesis_event, launch, outcome, sale_event};
 use super::terms::{genesis_terms, sale_terms};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::standard::answers::simulated;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
@@ -55,64 +54,63 @@ pub enum Deposits {
 }
 
 impl Genesis {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
-        let terms = async || genesis_terms(context, chain).await;
+    pub async fn run(self, context: &Context) -> Outcome {
+        let terms = async || genesis_terms(context).await;
         match self {
             Self::Event => {
-                let response: genesis::EventResponse =
-                    ask(context, chain, GENESIS, &genesis::QueryMsg::Event {}).await?;
+                let response = context.genesis().event().await?;
                 Ok(Output::new(json_of(&response)?, genesis_event(context, &terms().await?, &response)?))
             }
             Self::SimulateLaunch => {
                 let query = genesis::QueryMsg::SimulateLaunch {};
-                let response: Simulation<LaunchReceipt> = ask(context, chain, GENESIS, &query).await?;
+                let response: Simulation<LaunchReceipt> = context.ask(GENESIS, &query).await?;
                 let terms = terms().await?;
                 simulated(&response, |receipt| launch(context, &terms, receipt))
             }
-            Self::Deposits(deposits) => deposits.run(context, chain, GENESIS, &terms().await?.asset).await,
-            Self::Contract(query) => query.run(context, chain, GENESIS).await,
+            Self::Deposits(deposits) => deposits.run(context, GENESIS, &terms().await?.asset).await,
+            Self::Contract(query) => query.run(context, GENESIS).await,
         }
     }
 }
 
 impl Sale {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
-        let terms = async || sale_terms(context, chain).await;
+    pub async fn run(self, context: &Context) -> Outcome {
+        let terms = async || sale_terms(context).await;
         match self {
             Self::Event => {
-                let response: sale::EventResponse =
-                    ask(context, chain, SALE, &sale::QueryMsg::Event {}).await?;
+                let response = context.sale().event().await?;
                 Ok(Output::new(json_of(&response)?, sale_event(context, &terms().await?, &response)?))
             }
             Self::SimulateFinish => {
                 let query = sale::QueryMsg::SimulateFinish {};
-                let response: Simulation<sale::Outcome> = ask(context, chain, SALE, &query).await?;
+                let response: Simulation<sale::Outcome> = context.ask(SALE, &query).await?;
                 let terms = terms().await?;
                 simulated(&response, |receipt| outcome(context, &terms, receipt))
             }
-            Self::Deposits(deposits) => deposits.run(context, chain, SALE, &terms().await?.asset).await,
-            Self::Contract(query) => query.run(context, chain, SALE).await,
+            Self::Deposits(deposits) => deposits.run(context, SALE, &terms().await?.asset).await,
+            Self::Contract(query) => query.run(context, SALE).await,
         }
     }
 }
 
 impl Deposits {
-    async fn run(self, context: &Context, chain: &Chain, contract: &str, asset: &Asset) -> Outcome {
+    async fn run(self, context: &Context, contract: &str, asset: &Asset) -> Outcome {
         match self {
             Self::Account { account } => {
                 let query = json!({"account": {"address": context.address(&account)?}});
-                let response: DepositResponse = ask(context, chain, contract, &query).await?;
+                let response: DepositResponse = context.ask(contract, &query).await?;
                 let table = deposits(context, asset, std::slice::from_ref(&response));
                 Ok(Output::new(json_of(&response)?, table))
             }
             Self::Accounts(Page { start_after, limit }) => {
-                let address = &context.network()?.contract(contract)?.address;
+                let address = context.contract(contract)?;
                 let after = |last: Option<&DepositResponse>| {
                     let start_after = last.map(|last| last.address.as_str()).or(start_after.as_deref());
                     json!({"accounts": {"start_after": start_after, "limit": PAGE}})
                 };
-                let (accounts, more) =
-                    limit.list(chain, address, after, |page: DepositsResponse| page.accounts).await?;
+                let (accounts, more) = limit
+                    .list(context.chain(), address, after, |page: DepositsResponse| page.accounts)
+                    .await?;
                 let response = DepositsResponse { accounts };
                 Ok(Output::new(json_of(&response)?, deposits(context, asset, &response.accounts))
                     .with_more(more))

@@ -1,6 +1,5 @@
 use mars_client::chain::Included;
 use mars_format::figures::utc;
-use mars_inspect::view::token;
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::{DepositResponse, Status};
 use mars_types::{Asset, events, genesis, sale};
@@ -22,17 +21,17 @@ pub fn genesis_event(
         ("deposits", context.show_amount(&terms.asset, event.deposits)),
         ("from", utc(terms.start)),
         ("until", utc(event.end)),
-        ("cap", token(context, "usdm", terms.cap)?),
-        ("minimum", token(context, "usdm", terms.minimum)?),
-        ("bonus", token(context, "xms", terms.bonus)?),
+        ("cap", context.show_token("usdm", terms.cap)?),
+        ("minimum", context.show_token("usdm", terms.minimum)?),
+        ("bonus", context.show_token("xms", terms.bonus)?),
     ];
     match &event.launched {
         None => rows.push(("launch deadline", utc(event.launch_until))),
         Some(launched) => rows.extend([
             ("launched", utc(launched.at)),
             ("accepted", context.show_amount(&terms.asset, launched.accepted)),
-            ("minted", token(context, "usdm", launched.usdm)?),
-            ("bonus allocated", token(context, "xms", launched.bonus)?),
+            ("minted", context.show_token("usdm", launched.usdm)?),
+            ("bonus allocated", context.show_token("xms", launched.bonus)?),
         ]),
     }
     Ok(fields(rows))
@@ -49,7 +48,7 @@ pub fn sale_event(
         ("paid", context.show_amount(&terms.asset, event.deposits)),
         ("from", utc(terms.start)),
         ("until", utc(event.end)),
-        ("for sale", token(context, "xms", terms.supply)?),
+        ("for sale", context.show_token("xms", terms.supply)?),
         ("price", format!("{} {}", terms.price, context.symbol(&terms.asset))),
     ];
     if !terms.account_cap.is_zero() {
@@ -80,7 +79,7 @@ pub fn launch(context: &Context, terms: &genesis::Terms, receipt: &LaunchReceipt
     let mut rows = vec![
         ("accepted", context.show_amount(&terms.asset, receipt.accepted)),
         ("credited at", format!("{} USD", receipt.credited)),
-        ("minted", token(context, "usdm", receipt.usdm)?),
+        ("minted", context.show_token("usdm", receipt.usdm)?),
     ];
     if let Some(price) = receipt.open_price {
         rows.push(("XMS opens at", format!("{price} USD")));
@@ -94,12 +93,12 @@ pub fn part_of_genesis(
     receipt: &genesis::ClaimReceipt,
 ) -> Result<Table, Failure> {
     let mut rows = vec![
-        ("minted for you", token(context, "usdm", receipt.usdm)?),
+        ("minted for you", context.show_token("usdm", receipt.usdm)?),
         ("refund", context.show_amount(&terms.asset, receipt.refund)),
-        ("bonus to vesting", token(context, "xms", receipt.vesting)?),
+        ("bonus to vesting", context.show_token("xms", receipt.vesting)?),
     ];
     if !receipt.bonus.is_zero() {
-        rows.push(("bonus to the account", token(context, "xms", receipt.bonus)?));
+        rows.push(("bonus to the account", context.show_token("xms", receipt.bonus)?));
     }
     Ok(fields(rows))
 }
@@ -115,10 +114,10 @@ fn outcome_rows(
 ) -> Result<[(&'static str, String); 5], Failure> {
     Ok([
         ("accepted", context.show_amount(&terms.asset, outcome.accepted)),
-        ("sold", token(context, "xms", outcome.sold)?),
-        ("bonus for buyers", token(context, "xms", outcome.bonus)?),
-        ("bonus for stakers", token(context, "xms", outcome.bonus)?),
-        ("unsold", token(context, "xms", outcome.returned)?),
+        ("sold", context.show_token("xms", outcome.sold)?),
+        ("bonus for buyers", context.show_token("xms", outcome.bonus)?),
+        ("bonus for stakers", context.show_token("xms", outcome.bonus)?),
+        ("unsold", context.show_token("xms", outcome.returned)?),
     ])
 }
 
@@ -128,7 +127,7 @@ pub fn bought(
     receipt: &sale::ClaimReceipt,
 ) -> Result<Table, Failure> {
     Ok(fields([
-        ("to vesting", token(context, "xms", receipt.vesting)?),
+        ("to vesting", context.show_token("xms", receipt.vesting)?),
         ("refund", context.show_amount(&terms.asset, receipt.refund)),
     ]))
 }

@@ -3,10 +3,10 @@
 use clap::{Args, Subcommand, ValueEnum};
 use cosmwasm_std::Addr;
 use mars_client::chain::Included;
-use mars_client::contracts::{older, pauses};
 use mars_client::io::json::json_of;
 use mars_client::io::moment::Moment;
 use mars_client::network::names::{GENESIS, SALE};
+use mars_client::protocol::{older, pauses};
 use mars_types::launch::LaunchReceipt;
 use mars_types::{Asset, genesis, sale};
 use serde_json::json;
@@ -160,7 +160,7 @@ impl Genesis {
                 pay(context, &tx, GENESIS, &amount, &message, receipt).await
             }
             Self::Launch(tx) => {
-                let terms = genesis_terms(context, &context.chain()?).await?;
+                let terms = genesis_terms(context).await?;
                 let asked = Asked {
                     question: genesis::QueryMsg::SimulateLaunch {},
                     msg: genesis::ExecuteMsg::Launch {},
@@ -172,7 +172,7 @@ impl Genesis {
                     .await
             }
             Self::Claim { part, tx } => {
-                let (terms, part) = (genesis_terms(context, &context.chain()?).await?, part.map(Into::into));
+                let (terms, part) = (genesis_terms(context).await?, part.map(Into::into));
                 let address = tx.sender(context)?.to_string();
                 let asked = Asked {
                     question: genesis::QueryMsg::SimulateClaim { address, part },
@@ -209,14 +209,11 @@ impl Sale {
 }
 
 async fn finish(context: &Context, tx: &TxArgs) -> Outcome {
-    let chain = context.chain()?;
-    let config = sale_config(context, &chain).await?;
+    let config = sale_config(context).await?;
     let terms = config.terms.clone();
     // A treasury that does not respond must not stop such a sale.
     if older::sale_ignores_pauses(&config)
-        && pauses::is_asset_paused(&chain, context.network()?, terms.asset.clone().into())
-            .await
-            .unwrap_or(false)
+        && pauses::is_asset_paused(context, terms.asset.clone().into()).await.unwrap_or(false)
     {
         context.warn(format!(
             "the treasury has paused {}; if that coin has failed, the guardian should cancel the sale instead",
@@ -230,7 +227,7 @@ async fn finish(context: &Context, tx: &TxArgs) -> Outcome {
 }
 
 async fn claim(context: &Context, part: Option<sale::Part>, tx: &TxArgs) -> Outcome {
-    let terms = sale_terms(context, &context.chain()?).await?;
+    let terms = sale_terms(context).await?;
     let address = tx.sender(context)?.to_string();
     let asked = Asked {
         question: sale::QueryMsg::SimulateClaim { address, part },
@@ -251,7 +248,7 @@ impl Event {
             Self::Recover(tx) => (json!({"recover": {}}), tx),
             Self::Cancel(tx) => (json!({"cancel": {}}), tx),
             Self::Reschedule { start, tx } => {
-                let start = start.after(context.now().await?);
+                let start = context.time(start).await?;
                 (json!({"reschedule": {"start": start}}), tx)
             }
             Self::Roles(roles) => return roles.run(context, contract).await,

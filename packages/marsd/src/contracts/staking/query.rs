@@ -1,15 +1,13 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
-use mars_client::contracts::list::PAGE;
 use mars_client::io::json::json_of;
 use mars_client::network::names::STAKING;
+use mars_client::protocol::list::PAGE;
 use mars_format::figures::percent;
-use mars_inspect::view::token;
-use mars_types::staking::{AprResponse, PoolResponse, QueryMsg, StakerResponse, StakersResponse};
+use mars_types::staking::{QueryMsg, StakerResponse, StakersResponse};
 use mars_types::voting::VotingPowerResponse;
 
 use super::show::{pool, staker};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
@@ -48,42 +46,42 @@ pub enum Staking {
 }
 
 impl Staking {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Pool => {
-                let response: PoolResponse = ask(context, chain, STAKING, &QueryMsg::Pool {}).await?;
+                let response = context.staking().pool().await?;
                 Ok(Output::new(json_of(&response)?, pool(context, &response)?))
             }
             Self::Apr => {
-                let response: AprResponse = ask(context, chain, STAKING, &QueryMsg::Apr {}).await?;
+                let response = context.staking().apr().await?;
                 let rows = [
                     ("emission APR", percent(response.emission_apr_360_days_bps)),
                     ("over a year of", format!("{} days", response.year_days)),
-                    ("staked", token(context, "xms", response.staked)?),
+                    ("staked", context.show_token("xms", response.staked)?),
                 ];
                 Ok(Output::new(json_of(&response)?, fields(rows)))
             }
             Self::Staker { account } => {
                 let address = context.address(&account)?;
-                let response: StakerResponse =
-                    ask(context, chain, STAKING, &QueryMsg::Staker { address }).await?;
+                let response = context.staking().staker(address).await?;
                 Ok(Output::new(json_of(&response)?, staker(context, &response)?))
             }
             Self::Stakers { start_after, limit } => {
-                let contract = &context.network()?.contract(STAKING)?.address;
+                let contract = context.contract(STAKING)?;
                 let after = |last: Option<&StakerResponse>| QueryMsg::Stakers {
                     start_after: last.map(|last| last.address.to_string()).or_else(|| start_after.clone()),
                     limit: PAGE,
                 };
-                let (entries, more) =
-                    limit.list(chain, contract, after, |page: StakersResponse| page.stakers).await?;
+                let (entries, more) = limit
+                    .list(context.chain(), contract, after, |page: StakersResponse| page.stakers)
+                    .await?;
                 let response = StakersResponse { stakers: entries };
                 let row = |one: &StakerResponse| -> Result<_, Failure> {
                     Ok([
                         one.address.to_string(),
-                        token(context, "xms", one.stake)?,
-                        token(context, "xms", one.power)?,
-                        token(context, "xms", one.owed)?,
+                        context.show_token("xms", one.stake)?,
+                        context.show_token("xms", one.power)?,
+                        context.show_token("xms", one.owed)?,
                     ])
                 };
                 let rows: Vec<_> = response.stakers.iter().map(row).collect::<Result<_, _>>()?;
@@ -93,13 +91,13 @@ impl Staking {
             Self::Power { account, after_block } => {
                 let height = match after_block {
                     Some(height) => height,
-                    None => chain.status().await?.height,
+                    None => context.chain().status().await?.height,
                 };
                 let query = QueryMsg::VotingPower { address: context.address(&account)?, height };
-                let response: VotingPowerResponse = ask(context, chain, STAKING, &query).await?;
-                Ok(Output::new(json_of(&response)?, token(context, "xms", response.power)?))
+                let response: VotingPowerResponse = context.ask(STAKING, &query).await?;
+                Ok(Output::new(json_of(&response)?, context.show_token("xms", response.power)?))
             }
-            Self::Contract(query) => query.run(context, chain, STAKING).await,
+            Self::Contract(query) => query.run(context, STAKING).await,
         }
     }
 }

@@ -1,6 +1,5 @@
 use mars_client::chain::Included;
 use mars_format::figures::{span, utc};
-use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::staking::{PoolResponse, StakerResponse, StreamResponse};
 
@@ -18,15 +17,15 @@ pub fn pool(context: &Context, response: &PoolResponse) -> Result<Table, Failure
         let left = stream.duration.saturating_sub(stream.elapsed);
         Ok(format!(
             "{} left of {}, over {}",
-            token(context, "xms", stream.left)?,
-            token(context, "xms", stream.total)?,
+            context.show_token("xms", stream.left)?,
+            context.show_token("xms", stream.total)?,
             span(left)
         ))
     };
     Ok(fields([
-        ("staked", token(context, "xms", response.staked)?),
-        ("unbonding", token(context, "xms", response.unbonding)?),
-        ("unclaimed rewards", token(context, "xms", response.unclaimed)?),
+        ("staked", context.show_token("xms", response.staked)?),
+        ("unbonding", context.show_token("xms", response.unbonding)?),
+        ("unclaimed rewards", context.show_token("xms", response.unclaimed)?),
         ("emission", stream(&response.emission)?),
         ("buy-backs", stream(&response.buy_back)?),
     ]))
@@ -35,16 +34,19 @@ pub fn pool(context: &Context, response: &PoolResponse) -> Result<Table, Failure
 pub fn staker(context: &Context, response: &StakerResponse) -> Result<Table, Failure> {
     let mut rows = vec![
         ("account".to_string(), response.address.to_string()),
-        ("stake".into(), token(context, "xms", response.stake)?),
-        ("rewards".into(), token(context, "xms", response.owed)?),
-        ("votes".into(), token(context, "xms", response.power)?),
+        ("stake".into(), context.show_token("xms", response.stake)?),
+        ("rewards".into(), context.show_token("xms", response.owed)?),
+        ("votes".into(), context.show_token("xms", response.power)?),
         (
             "votes delegated to".into(),
             response.delegate.as_ref().map_or("nobody".into(), ToString::to_string),
         ),
     ];
     for part in &response.unbonding {
-        rows.push((format!("unbonding until {}", utc(part.release)), token(context, "xms", part.amount)?));
+        rows.push((
+            format!("unbonding until {}", utc(part.release)),
+            context.show_token("xms", part.amount)?,
+        ));
     }
     Ok(fields(rows))
 }

@@ -4,11 +4,11 @@ use mars_client::io::json::json_of;
 use mars_client::io::moment::seconds;
 use mars_client::network::names::STAKING;
 use mars_types::events;
-use mars_types::staking::{Cw20HookMsg, Emission, ExecuteMsg, Params, QueryMsg, StakerResponse, Switch};
+use mars_types::staking::{Cw20HookMsg, Emission, ExecuteMsg, Params, Switch};
 
 use super::show::{claimed, staked, staker, unstaked};
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::standard::roles::{Roles, delegate};
 use crate::failure::Outcome;
 use crate::output::Output;
@@ -185,13 +185,12 @@ async fn send(
 /// Claims rewards, and shows the expected amount first.
 async fn claim(context: &Context, restake: bool, tx: &TxArgs) -> Outcome {
     let sender = tx.sender(context)?;
-    let chain = context.chain()?;
     let address = sender.to_string();
-    let response: StakerResponse = ask(context, &chain, STAKING, &QueryMsg::Staker { address }).await?;
+    let response = context.staking().staker(address).await?;
     let expected = Some(Output::new(json_of(&response)?, staker(context, &response)?));
-    let staking = &context.network()?.contract(STAKING)?.address;
+    let staking = context.contract(STAKING)?;
     let msg = ExecuteMsg::Claim { restake };
     let message = mars_client::tx::message::execute(sender.as_ref(), staking, &msg, vec![])?;
     let draft = Draft { messages: vec![message], expected, receipt: Box::new(claimed) };
-    submit(context, chain, tx, draft).await
+    submit(context, tx, draft).await
 }

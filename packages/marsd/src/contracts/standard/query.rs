@@ -1,13 +1,12 @@
 use clap::Subcommand;
 use cw_ownable::Ownership;
-use mars_client::chain::Chain;
 use mars_client::io::json::json_of;
 use mars_types::pause::PausesResponse;
 use serde_json::{Value, json};
 
 use super::answers::{invariants, pauses};
 use super::config::config;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::Outcome;
 use crate::output::table::fields_of;
 
@@ -25,25 +24,23 @@ pub enum ContractQuery {
 }
 
 impl ContractQuery {
-    pub async fn run(self, context: &Context, chain: &Chain, contract: &str) -> Outcome {
+    pub async fn run(self, context: &Context, contract: &str) -> Outcome {
         match self {
             Self::Config => {
-                let answer: Value = ask(context, chain, contract, &json!({"config": {}})).await?;
+                let answer: Value = context.ask(contract, &json!({"config": {}})).await?;
                 Ok(config(context, contract, answer))
             }
             Self::Pauses => {
-                let entries =
-                    mars_client::contracts::pauses::query(chain, context.network()?, contract).await?;
+                let entries = mars_client::protocol::pauses::query(context, contract).await?;
                 pauses(context, contract, &PausesResponse { pauses: entries })
             }
             Self::Ownership => {
-                let answer: Ownership<String> =
-                    ask(context, chain, contract, &json!({"ownership": {}})).await?;
+                let answer: Ownership<String> = context.ask(contract, &json!({"ownership": {}})).await?;
                 Ok(fields_of(json_of(&answer)?))
             }
-            Self::Invariants => invariants(
-                &mars_client::contracts::invariants::query(chain, context.network()?, contract).await?,
-            ),
+            Self::Invariants => {
+                invariants(&mars_client::protocol::invariants::query(context, contract).await?)
+            }
         }
     }
 }

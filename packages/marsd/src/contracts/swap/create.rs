@@ -4,17 +4,17 @@ use cw20::{Cw20ExecuteMsg, Expiration};
 use mars_client::network::names::SWAP;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::tx::message;
-use mars_types::swap::{ConfigResponse, ExecuteMsg, QueryMsg};
+use mars_types::swap::ExecuteMsg;
 use mars_types::{Asset, AssetAmount, RefusalCode};
 
+use crate::context::Context;
 use crate::context::assets::amount_of_asset;
-use crate::context::{Context, ask};
 use crate::failure::{Failure, Outcome};
 use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, submit};
 
 pub async fn create(context: &Context, tx: &TxArgs, msg: &ExecuteMsg, max_fee: Option<&str>) -> Outcome {
-    let (sender, swap) = (tx.sender(context)?.to_string(), &context.network()?.contract(SWAP)?.address);
+    let (sender, swap) = (tx.sender(context)?.to_string(), context.contract(SWAP)?);
     let (mut messages, mut funds) = (vec![], vec![]);
     match accepted_fee(context, &sender, max_fee).await? {
         Some(AssetAmount { asset: Asset::Native(denom), amount }) => {
@@ -23,13 +23,13 @@ pub async fn create(context: &Context, tx: &TxArgs, msg: &ExecuteMsg, max_fee: O
         Some(AssetAmount { asset: Asset::Cw20(token), amount }) => {
             // Without an expiry, that of an earlier allowance would apply, which may have passed.
             let expires = Some(Expiration::Never {});
-            let allow = Cw20ExecuteMsg::IncreaseAllowance { spender: swap.clone(), amount, expires };
+            let allow = Cw20ExecuteMsg::IncreaseAllowance { spender: swap.into(), amount, expires };
             messages.push(message::execute(&sender, token.as_str(), &allow, vec![])?);
         }
         None => {}
     }
     messages.push(message::execute(&sender, swap, msg, funds)?);
-    submit(context, context.chain()?, tx, Draft::of(messages)).await
+    submit(context, tx, Draft::of(messages)).await
 }
 
 async fn accepted_fee(
@@ -66,9 +66,8 @@ async fn accepted_fee(
 
 /// The owner pays none.
 async fn fee_of(context: &Context, sender: &str) -> Result<Option<AssetAmount>, Failure> {
-    let chain = context.chain()?;
-    let config: ConfigResponse = ask(context, &chain, SWAP, &QueryMsg::Config {}).await?;
+    let config = context.swap().config().await?;
     let Some(fee) = config.creation_fee.filter(|fee| !fee.amount.is_zero()) else { return Ok(None) };
-    let roles: cw_ownable::Ownership<String> = ask(context, &chain, SWAP, &QueryMsg::Ownership {}).await?;
+    let roles = context.swap().ownership().await?;
     Ok((roles.owner.as_deref() != Some(sender)).then_some(fee))
 }

@@ -14,7 +14,7 @@ use super::args::{Provide, Withdraw};
 use super::pools::{in_order, lp_amount};
 use super::show::{collected, provide_receipt, provided, withdraw_receipt, withdrawn};
 use super::tx::{receipt_or_refusal, send};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
@@ -22,9 +22,8 @@ use crate::submit::flags::TxArgs;
 use crate::submit::{Draft, submit};
 
 pub async fn provide(context: &Context, args: Provide) -> Outcome {
-    let chain = context.chain()?;
     let given = context.amounts(&args.amounts)?;
-    let pool: PoolResponse = ask(context, &chain, SWAP, &QueryMsg::Pool { pool: args.pool }).await?;
+    let pool = context.swap().pool(args.pool).await?;
     let requested =
         args.min_lp.as_deref().map(|text| lp_amount(&context.subject, &pool, text)).transpose()?;
     let amounts = in_order(context, &pool, given)?;
@@ -36,7 +35,7 @@ pub async fn provide(context: &Context, args: Provide) -> Outcome {
         deadline: None,
         sender: None,
     };
-    let receipt: ProvideReceipt = receipt_or_refusal(ask(context, &chain, SWAP, &query).await?)?;
+    let receipt: ProvideReceipt = receipt_or_refusal(context.swap().query(&query).await?)?;
     let limits = args.price.limits(Purpose::Trade);
     let loss = deposit_loss(&prices_of(context, &pool, &limits).await?, &pool, &values, receipt.lp);
     price::check_pool(context, loss, &limits)?;
@@ -47,26 +46,25 @@ pub async fn provide(context: &Context, args: Provide) -> Outcome {
         }
         None => args.limits.slippage.below(receipt.lp),
     };
-    let deadline = args.limits.deadline.after(context.now().await?);
+    let deadline = context.time(args.limits.deadline).await?;
     let sender = args.tx.sender(context)?;
-    let swap = &context.network()?.contract(SWAP)?.address;
+    let swap = context.contract(SWAP)?;
     let messages = provide_messages(sender.as_ref(), swap, args.pool, &amounts, min_lp, deadline)?;
     let messages = messages.into_iter().map(|(message, ..)| message).collect();
     let expected = Some(Output::new(json_of(&receipt)?, provide_receipt(&receipt)));
     let receipt = Box::new(move |context: &Context, tx: &Included| provided(context, &pool, tx));
-    submit(context, chain, &args.tx, Draft { messages, expected, receipt }).await
+    submit(context, &args.tx, Draft { messages, expected, receipt }).await
 }
 
 pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
-    let chain = context.chain()?;
     let id = args.pool;
-    let pool: PoolResponse = ask(context, &chain, SWAP, &QueryMsg::Pool { pool: id }).await?;
+    let pool = context.swap().pool(id).await?;
     let terms = &args.terms;
     let lp = match &args.lp {
         Some(text) => lp_amount(&context.subject, &pool, text)?,
         None => {
             let query = cw20::Cw20QueryMsg::Balance { address: terms.tx.sender(context)?.to_string() };
-            chain.smart::<cw20::BalanceResponse>(pool.lp_token.as_str(), &query).await?.balance
+            context.chain().smart::<cw20::BalanceResponse>(pool.lp_token.as_str(), &query).await?.balance
         }
     };
     let one = args.one.as_deref().map(|name| context.asset_id(name)).transpose()?;
@@ -74,13 +72,13 @@ pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
         None => QueryMsg::SimulateWithdraw { pool: id, lp, min_outs: None, deadline: None },
         Some(asset) => QueryMsg::SimulateWithdrawOne { pool: id, lp, asset, min_out: None, deadline: None },
     };
-    let receipt: WithdrawReceipt = receipt_or_refusal(ask(context, &chain, SWAP, &query).await?)?;
+    let receipt: WithdrawReceipt = receipt_or_refusal(context.ask(SWAP, &query).await?)?;
     if one.is_some() {
         let limits = args.price.limits(Purpose::Trade);
         let loss = withdrawal_loss(&prices_of(context, &pool, &limits).await?, &pool, lp, &receipt.amounts);
         price::check_pool(context, loss, &limits)?;
     }
-    let deadline = terms.limits.deadline.after(context.now().await?);
+    let deadline = context.time(terms.limits.deadline).await?;
     let recipient = terms.recipient(context)?;
     let min_outs: Vec<Uint128> =
         receipt.amounts.iter().map(|out| terms.limits.slippage.below(*out)).collect();
@@ -94,7 +92,7 @@ pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
     let message = send(context, &terms.tx, pool.lp_token.as_str(), lp, &hook)?;
     let expected = Some(Output::new(json_of(&receipt)?, withdraw_receipt(context, &pool, &receipt)));
     let receipt = Box::new(move |context: &Context, tx: &Included| withdrawn(context, &pool, tx));
-    submit(context, chain, &terms.tx, Draft { messages: vec![message], expected, receipt }).await
+    submit(context, &terms.tx, Draft { messages: vec![message], expected, receipt }).await
 }
 
 async fn prices_of(context: &Context, pool: &PoolResponse, limits: &Limits) -> Result<Prices, Failure> {
@@ -104,8 +102,8 @@ async fn prices_of(context: &Context, pool: &PoolResponse, limits: &Limits) -> R
 
 pub async fn collect_fees(context: &Context, pools: Vec<u32>, tx: &TxArgs) -> Outcome {
     let sender = tx.sender(context)?;
-    let swap = &context.network()?.contract(SWAP)?.address;
+    let swap = context.contract(SWAP)?;
     let message = message::execute(sender.as_ref(), swap, &ExecuteMsg::CollectFees { pools }, vec![])?;
     let draft = Draft { messages: vec![message], expected: None, receipt: Box::new(collected) };
-    submit(context, context.chain()?, tx, draft).await
+    submit(context, tx, draft).await
 }

@@ -2,25 +2,22 @@
 
 use cosmwasm_std::Uint128;
 use mars_client::Error;
-use mars_client::chain::Chain;
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
-use mars_client::network::names::SWAP;
 use mars_client::trade::route::Goal;
 use mars_client::trade::{SwapQuote, quote_swap, trusted};
 use mars_format::subject::Subject;
-use mars_types::swap::{PoolResponse, QueryMsg};
+use mars_types::swap::PoolResponse;
 use mars_types::{AssetAmount, AssetUnchecked};
 
 use super::args::Routing;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::trade::advise;
 use crate::failure::Failure;
 
 /// Finds the best route, simulates the swap, and says if the treasury pays more.
 pub async fn quote(
     context: &Context,
-    chain: &Chain,
     offer: &AssetUnchecked,
     ask_for: &AssetUnchecked,
     goal: Goal,
@@ -35,12 +32,13 @@ pub async fn quote(
         return Err(Failure::usage(format!("the amount to swap from {from} to {to} is 0")));
     }
     context.subject.trades(&context.asset(&offer.to_string())?, &context.asset(&ask_for.to_string())?);
-    let mut network = context.network()?.clone();
+    let mut network = context.network_file()?.clone();
     for &pool in &routing.with_pool {
-        let named: PoolResponse = ask(context, chain, SWAP, &QueryMsg::Pool { pool }).await?;
+        let named = context.swap().pool(pool).await?;
         network.assets.extend(named.assets.into_iter().map(|held| Asset::unnamed(&held.asset.into())));
     }
-    let quote = quote_swap(chain, &network, offer, ask_for, goal).await?;
+    let quote =
+        quote_swap(&mars_client::Mars::new(context.chain().clone(), network), offer, ask_for, goal).await?;
     let paid = match goal {
         Goal::Sell(amount) => Some(amount.into()),
         Goal::Buy(_) => {
@@ -49,7 +47,7 @@ pub async fn quote(
     };
     if let Some(amount) = paid {
         let pays = AssetAmount { asset: trusted(offer.clone()), amount };
-        advise(context, chain, &pays, &trusted(ask_for.clone()), quote.as_ref()).await;
+        advise(context, &pays, &trusted(ask_for.clone()), quote.as_ref()).await;
     }
     quote.ok_or_else(|| {
         Failure::usage(format!(

@@ -1,19 +1,18 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
-use mars_client::contracts::list::{PAGE, pools};
-use mars_client::contracts::pools::pool_of;
 use mars_client::io::json::json_of;
 use mars_client::network::names::SWAP;
+use mars_client::protocol::list::PAGE;
+use mars_client::protocol::pools::pool_of;
 use mars_client::trade::SwapQuote;
 use mars_client::trade::route::Goal;
 use mars_types::AssetUnchecked;
 use mars_types::pause::{PauseEntry, PausesResponse};
-use mars_types::swap::{ObserveResponse, PoolResponse, QueryMsg, Switch};
+use mars_types::swap::{QueryMsg, Switch};
 
 use super::args::Routing;
 use super::pools::quote;
 use super::show::{observed, pool_fields, pool_row, swap_receipt};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::price;
 use crate::contracts::standard::answers::{pauses, simulated_as};
 use crate::contracts::standard::query::ContractQuery;
@@ -74,33 +73,32 @@ pub enum Swap {
 const WINDOWS: [u64; 3] = [180, 1_800, 86_400];
 
 impl Swap {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Pools => {
-                let pools = pools(chain, &context.network()?.contract(SWAP)?.address).await?;
+                let pools = context.swap().all_pools().await?;
                 let rows = pools.iter().map(|pool| pool_row(context, pool));
                 let table = list(&["pool", "kind", "reserves", "fee", ">LP tokens"], rows);
                 Ok(Output::new(json_of(&pools)?, table))
             }
             Self::Pool { pool } => {
-                let response: PoolResponse = ask(context, chain, SWAP, &QueryMsg::Pool { pool }).await?;
+                let response = context.swap().pool(pool).await?;
                 Ok(Output::new(json_of(&response)?, pool_fields(context, &response)))
             }
             Self::SimulateSell { amount, asset, routing } => {
                 let (amount, ask_for) = (context.amount(&amount)?, context.asset_id(&asset)?);
                 let goal = Goal::Sell(amount.value.u128());
                 let offer = AssetUnchecked::from(&amount.asset);
-                quote_output(context, &quote(context, chain, &offer, &ask_for, goal, &routing).await?).await
+                quote_output(context, &quote(context, &offer, &ask_for, goal, &routing).await?).await
             }
             Self::SimulateBuy { amount, asset, routing } => {
                 let (amount, offer) = (context.amount(&amount)?, context.asset_id(&asset)?);
                 let goal = Goal::Buy(amount.value.u128());
                 let ask_for = AssetUnchecked::from(&amount.asset);
-                quote_output(context, &quote(context, chain, &offer, &ask_for, goal, &routing).await?).await
+                quote_output(context, &quote(context, &offer, &ask_for, goal, &routing).await?).await
             }
             Self::Observe { pool } => {
-                let query = QueryMsg::Observe { pools: vec![pool], windows: WINDOWS.to_vec() };
-                let response: ObserveResponse = ask(context, chain, SWAP, &query).await?;
+                let response = context.swap().observe(vec![pool], WINDOWS.to_vec()).await?;
                 let rows = response.pools.iter().flat_map(|pool| observed(context, pool));
                 let columns = ["price of", "in", ">spot", ">3 min", ">30 min", ">24 h", ">age"];
                 Ok(Output::new(json_of(&response)?, list(&columns, rows)))
@@ -111,15 +109,17 @@ impl Swap {
                     limit: PAGE,
                 };
                 // The limit counts pools, and each has two switches.
-                let (swap, count) =
-                    (&context.network()?.contract(SWAP)?.address, limit.to_read().saturating_mul(2));
-                let all = chain.list_up_to(swap, after, |page: PausesResponse<_>| page.pauses, count).await?;
+                let (swap, count) = (context.contract(SWAP)?, limit.to_read().saturating_mul(2));
+                let all = context
+                    .chain()
+                    .list_up_to(swap, after, |page: PausesResponse<_>| page.pauses, count)
+                    .await?;
                 let (pools, more) = limit.cut(all.chunks(2).collect());
                 Ok(pauses(context, SWAP, &PausesResponse { pauses: pools.concat() })?.with_more(more))
             }
-            Self::Config => ContractQuery::Config.run(context, chain, SWAP).await,
-            Self::Ownership => ContractQuery::Ownership.run(context, chain, SWAP).await,
-            Self::Invariants => ContractQuery::Invariants.run(context, chain, SWAP).await,
+            Self::Config => ContractQuery::Config.run(context, SWAP).await,
+            Self::Ownership => ContractQuery::Ownership.run(context, SWAP).await,
+            Self::Invariants => ContractQuery::Invariants.run(context, SWAP).await,
         }
     }
 }

@@ -29,9 +29,8 @@ async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Fai
     let ask_for = context.asset_id(&args.asset)?;
     let requested =
         args.min_out.as_deref().map(|text| amount_of_asset(context, text, &ask_for)).transpose()?;
-    let (offer, chain) = (AssetUnchecked::from(&amount.asset), context.chain()?);
-    let quote =
-        quote(context, &chain, &offer, &ask_for, Goal::Sell(amount.value.u128()), &args.routing).await?;
+    let offer = AssetUnchecked::from(&amount.asset);
+    let quote = quote(context, &offer, &ask_for, Goal::Sell(amount.value.u128()), &args.routing).await?;
     let receipt = receipt_or_refusal(quote.simulation.clone())?;
     let limits = args.price.limits(Purpose::Trade);
     let (appraised, expected) = checked(context, &quote, &receipt, limits).await?;
@@ -51,10 +50,8 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     let asset = context.asset(&args.asset)?;
     let offer = AssetUnchecked::from(&asset);
     let requested = args.max_in.as_deref().map(|text| amount_of_asset(context, text, &offer)).transpose()?;
-    let chain = context.chain()?;
     let goal = Goal::Buy(target.value.u128());
-    let quote =
-        quote(context, &chain, &offer, &AssetUnchecked::from(&target.asset), goal, &args.routing).await?;
+    let quote = quote(context, &offer, &AssetUnchecked::from(&target.asset), goal, &args.routing).await?;
     let receipt = receipt_or_refusal(quote.simulation.clone())?;
     let (terms, cost) = (&args.terms, receipt.offer.amount);
     // Converts between a maximum input and the minimum output at the same price.
@@ -71,7 +68,7 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
     order.miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
     let message = order.buy(&offer, value, quote.route, target.value)?;
     let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) };
-    submit(context, chain, &terms.tx, draft).await
+    submit(context, &terms.tx, draft).await
 }
 
 /// The swap's appraisal and its preview, if its price is within the limits.

@@ -1,8 +1,8 @@
 use cosmwasm_std::Uint128;
 use mars_client::Any;
-use mars_client::contracts::older;
 use mars_client::network::amount::Amount;
 use mars_client::network::names::SWAP;
+use mars_client::protocol::older;
 use mars_types::swap::{CreationFee, Cw20HookMsg, ExecuteMsg, Fee, NewPool, Params, Switch};
 use mars_types::{Bps, Refusal, Simulation};
 
@@ -58,7 +58,7 @@ impl Swap {
                 (ExecuteMsg::SetShareLimits { pool, limits }, tx)
             }
             Self::Ramp { pool, target, end, tx } => {
-                let end = end.after(context.now().await?);
+                let end = context.time(end).await?;
                 (ExecuteMsg::RampAmplification { pool, target, end }, tx)
             }
             Self::StopRamp { pool, tx } => (ExecuteMsg::StopRamp { pool }, tx),
@@ -101,8 +101,7 @@ impl Swap {
 }
 
 async fn needs_both_pauses(context: &Context) -> Result<bool, Failure> {
-    Ok(older::paused_pools_take_deposits(&context.chain()?, &context.network()?.contract(SWAP)?.address)
-        .await?)
+    Ok(older::paused_pools_take_deposits(context.chain(), context.contract(SWAP)?).await?)
 }
 
 /// Returns the receipt, or fails if the contract would reject it.
@@ -129,5 +128,5 @@ pub(super) fn send(
     amount: Uint128,
     hook: &Cw20HookMsg,
 ) -> Result<Any, Failure> {
-    send_token(context, tx, token, &context.network()?.contract(SWAP)?.address, amount, hook)
+    send_token(context, tx, token, context.contract(SWAP)?, amount, hook)
 }

@@ -66,8 +66,7 @@ async fn open(context: &Context, tx: &TxArgs, unissued: &str, max_locked: &str) 
         return Err(Failure::usage(format!("--max-locked is {max_locked}, expected {symbol}")));
     }
     let (_, token) = token_of(context, symbol)?;
-    let CoinsResponse { denom, .. } =
-        mars_inspect::query::query(&context.chain()?, symbol, &token, &QueryMsg::Coins {}).await?;
+    let CoinsResponse { denom, .. } = context.ask_at(&token, &QueryMsg::Coins {}).await?;
     let denom = denom
         .ok_or_else(|| Failure::usage(format!("{symbol} has no coin; a migration must set its denom")))?;
     let funds = vec![Coin { denom, amount: unissued.value.to_string() }];
@@ -76,7 +75,7 @@ async fn open(context: &Context, tx: &TxArgs, unissued: &str, max_locked: &str) 
 }
 
 fn pair<'a>(context: &'a Context, asset: &Asset) -> Result<Pair<'a>, Failure> {
-    context.coins()?.pair(&asset.into()).ok_or_else(|| {
+    context.coins().pair(&asset.into()).ok_or_else(|| {
         Failure::usage(format!(
             "{} has no bank coin: it is missing from mars.coins in the network file",
             asset.symbol
@@ -93,5 +92,5 @@ async fn call(
     receipt: Receipt,
 ) -> Outcome {
     let messages = vec![message::execute(tx.sender(context)?.as_ref(), token, msg, funds)?];
-    submit(context, context.chain()?, tx, Draft { messages, expected: None, receipt }).await
+    submit(context, tx, Draft { messages, expected: None, receipt }).await
 }

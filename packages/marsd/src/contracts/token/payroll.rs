@@ -45,7 +45,7 @@ impl Pay {
         }
         let expected = Some(payroll.preview(context));
         let receipt = Box::new(move |context: &Context, _: &_| Some(payroll.preview(context)));
-        submit(context, context.chain()?, &self.tx, Draft { messages, expected, receipt }).await
+        submit(context, &self.tx, Draft { messages, expected, receipt }).await
     }
 }
 

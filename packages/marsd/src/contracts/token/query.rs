@@ -1,10 +1,9 @@
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
 use cw20::{AllAllowancesResponse, AllowanceInfo, AllowanceResponse};
-use mars_client::chain::Chain;
-use mars_client::contracts::list::PAGE;
 use mars_client::io::json::json_of;
 use mars_client::network::amount::Amount;
+use mars_client::protocol::list::PAGE;
 use mars_format::figures::expiration;
 use mars_types::token::{CoinsResponse, QueryMsg};
 use serde::Deserialize;
@@ -60,12 +59,14 @@ pub enum Token {
 }
 
 impl Token {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Balance { account, token } => {
                 let (asset, _) = token_of(context, &token)?;
-                let balance =
-                    context.coins()?.balance(chain, &context.address(&account)?, &(&asset).into()).await?;
+                let balance = context
+                    .coins()
+                    .balance(context.chain(), &context.address(&account)?, &(&asset).into())
+                    .await?;
                 let text = context.show_amount(&(&asset).into(), balance);
                 // Scripts read this number, so it has no thousands separators.
                 let display = Amount { value: balance, asset }.to_string();
@@ -75,7 +76,7 @@ impl Token {
                 let (asset, address) = token_of(context, &token)?;
                 let (owner, spender) = (context.address(&owner)?, context.address(&spender)?);
                 let query = QueryMsg::Allowance { owner, spender };
-                let response: AllowanceResponse = chain.smart(&address, &query).await?;
+                let response: AllowanceResponse = context.chain().smart(&address, &query).await?;
                 let rows = [
                     ("allowance", context.show_amount(&(&asset).into(), response.allowance)),
                     ("expires", expiration(response.expires)),
@@ -91,8 +92,9 @@ impl Token {
                     start_after: last.map(|last| last.spender.clone()).or_else(|| start_after.clone()),
                     limit: PAGE,
                 };
-                let (entries, more) =
-                    limit.list(chain, &address, after, |page: AllAllowancesResponse| page.allowances).await?;
+                let (entries, more) = limit
+                    .list(context.chain(), &address, after, |page: AllAllowancesResponse| page.allowances)
+                    .await?;
                 let response = AllAllowancesResponse { allowances: entries };
                 let rows = response.allowances.iter().map(|entry| {
                     let amount = context.show_amount(&(&asset).into(), entry.allowance);
@@ -103,8 +105,7 @@ impl Token {
             }
             Self::Coins { token } => {
                 let (asset, address) = token_of(context, &token)?;
-                let response: CoinsResponse =
-                    mars_inspect::query::query(chain, &asset.symbol, &address, &QueryMsg::Coins {}).await?;
+                let response: CoinsResponse = context.ask_at(&address, &QueryMsg::Coins {}).await?;
                 let rows = [
                     ("denom", response.denom.clone().unwrap_or("none".into())),
                     ("conversion", if response.open { "open" } else { "not open" }.into()),
@@ -122,7 +123,7 @@ impl Token {
                     total_supply: Uint128,
                 }
                 let (asset, address) = token_of(context, &token)?;
-                let info: Info = chain.smart(&address, &json!({"token_info": {}})).await?;
+                let info: Info = context.chain().smart(&address, &json!({"token_info": {}})).await?;
                 let rows = [
                     ("name", info.name.clone()),
                     ("symbol", info.symbol.clone()),

@@ -152,7 +152,7 @@ impl Tokens {
     ) -> Outcome {
         match self.owner {
             None => submit_spending(context, &self.tx, &self.amount, draft).await,
-            Some(_) => submit(context, context.chain()?, &self.tx, draft(&self.amount).await?).await,
+            Some(_) => submit(context, &self.tx, draft(&self.amount).await?).await,
         }
     }
 
@@ -168,11 +168,11 @@ impl Tokens {
         msg: Option<&str>,
     ) -> Result<Draft, Failure> {
         let msg = msg.map(json_message).transpose()?.map(|msg| msg.to_string().into_bytes().into());
-        let (owner, amount, coins) = (self.owner(context)?, context.amount(amount)?, context.coins()?);
+        let (owner, amount, coins) = (self.owner(context)?, context.amount(amount)?, context.coins());
         // A grant to execute the token does not cover a bank send.
         let is_payment = owner.is_none() && msg.is_none() && self.tx.on_behalf_of.is_none();
         if let Some(pair) = coins.pair(&(&amount.asset).into()).filter(|_| is_payment)
-            && coins.converts_for(&context.chain()?, &to, self.tx.flags.lookup()).await?
+            && coins.converts_for(context.chain(), &to, self.tx.flags.lookup()).await?
         {
             let send =
                 message::bank_send(self.tx.sender(context)?.as_ref(), &to, vec![pair.coin(amount.value)]);
@@ -204,19 +204,21 @@ impl Allowance {
         let spender = context.address(&self.spender)?;
         let expires = match self.expires {
             Some(moment) => {
-                let seconds = moment.after(context.now().await?);
+                let seconds = context.time(moment).await?;
                 Some(Expiration::AtTime(Timestamp::from_seconds(seconds)))
             }
             None => None,
         };
-        let (amount, coins, chain) = (context.amount(&self.amount)?, context.coins()?, context.chain()?);
+        let (amount, coins) = (context.amount(&self.amount)?, context.coins());
         let draft = call(context, &self.tx, &amount, |amount| msg(spender, amount, expires))?;
         if coins.pair(&(&amount.asset).into()).is_some()
-            && coins.converts_for(&chain, self.tx.sender(context)?.as_ref(), self.tx.flags.lookup()).await?
+            && coins
+                .converts_for(context.chain(), self.tx.sender(context)?.as_ref(), self.tx.flags.lookup())
+                .await?
         {
             context.say("an allowance covers only cw20 tokens, and this account holds coins; see marsd tx token from-coins");
         }
-        submit(context, chain, &self.tx, draft).await
+        submit(context, &self.tx, draft).await
     }
 }
 

@@ -8,7 +8,7 @@ use mars_types::treasury::{ExecuteMsg, QueryMsg};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::Table;
@@ -24,7 +24,7 @@ pub async fn simulate<T: DeserializeOwned>(
     if !tx.flags.simulates() {
         return Ok(None);
     }
-    let simulation: Simulation<T> = ask(context, &context.chain()?, TREASURY, query).await?;
+    let simulation: Simulation<T> = context.ask(TREASURY, query).await?;
     match simulation.refusal {
         Some(refusal) => Err(Failure::would_refuse(refusal)),
         None => Ok(simulation.receipt),
@@ -50,8 +50,8 @@ pub async fn send(
     receipt: Receipt,
 ) -> Outcome {
     let sender = tx.sender(context)?;
-    let address = &context.network()?.contract(TREASURY)?.address;
+    let address = context.contract(TREASURY)?;
     let execute = message::execute(sender.as_ref(), address, msg, vec![])?;
     let draft = Draft { messages: vec![execute], expected, receipt };
-    submit(context, context.chain()?, tx, draft).await
+    submit(context, tx, draft).await
 }

@@ -10,8 +10,8 @@ use mars_types::treasury::{AssetFloor, BasketReceipt, BasketTerms, ExecuteMsg, Q
 use super::args::{BasketArgs, ClaimBasket, Exit};
 use super::call::{send, simulate};
 use super::exit_quote::{ExpectedExit, basket_receipt, claimed, expected_exit};
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
@@ -63,7 +63,7 @@ pub async fn claim_basket(context: &Context, args: ClaimBasket) -> Outcome {
         }
         None => {
             let draft = draft_claim(context, tx, amount.unwrap_or_default(), basket, expected)?;
-            submit(context, context.chain()?, tx, draft).await
+            submit(context, tx, draft).await
         }
     }
 }
@@ -76,7 +76,7 @@ fn draft_claim(
     basket: BasketTerms,
     expected: Option<Output>,
 ) -> Result<Draft, Failure> {
-    let mut order = Order::new(context.network()?, tx.sender(context)?.as_ref(), basket.deadline);
+    let mut order = Order::new(context.network_file()?, tx.sender(context)?.as_ref(), basket.deadline);
     order.recipient = basket.recipient;
     let message = order.exit(amount, basket.min_out, basket.skip)?;
     Ok(Draft { messages: vec![message], expected, receipt: Box::new(claimed) })
@@ -91,7 +91,8 @@ impl BasketArgs {
         receipt: &BasketReceipt,
     ) -> Result<Quote, Failure> {
         let limits = LossArgs { max_loss: self.max_loss }.limits(Purpose::Exit);
-        let quote = price::check(context, Deal::exit(context.network()?, terms, receipt)?, limits).await?;
+        let quote =
+            price::check(context, Deal::exit(context.network_file()?, terms, receipt)?, limits).await?;
         if !self.min_out.is_empty() {
             for floor in limits.loss_floors(&quote) {
                 match terms.min_out.iter_mut().find(|own| own.asset == floor.asset) {
@@ -111,7 +112,7 @@ impl BasketArgs {
         id: Option<u64>,
         amount: Option<Uint128>,
     ) -> Result<(BasketTerms, Option<BasketReceipt>), Failure> {
-        let deadline = self.terms.limits.deadline.after(context.now().await?);
+        let deadline = context.time(self.terms.limits.deadline).await?;
         let mut min_out = Vec::new();
         for text in &self.min_out {
             let min = context.amount(text)?;
@@ -125,13 +126,13 @@ impl BasketArgs {
         let query = QueryMsg::SimulateClaimBasket { id, amount, basket: basket.clone() };
         let receipt: Option<BasketReceipt> = if basket.min_out.is_empty() || self.max_loss.is_some() {
             // Even with a fixed gas limit, or nothing would limit the slippage or the loss.
-            let simulation: Simulation<_> = ask(context, &context.chain()?, TREASURY, &query).await?;
+            let simulation: Simulation<_> = context.ask(TREASURY, &query).await?;
             Some(simulation.result().map_err(Failure::would_refuse)?)
         } else {
             simulate(context, &self.terms.tx, &query).await?
         };
         if let Some(receipt) = receipt.as_ref().filter(|_| basket.min_out.is_empty()) {
-            let shortfall = Shortfall::of(context.network()?, receipt)?;
+            let shortfall = Shortfall::of(context.network_file()?, receipt)?;
             basket.min_out = floors(&receipt.paid, shortfall.as_ref(), self.terms.limits.slippage.fraction());
         }
         Ok((basket, receipt))

@@ -2,16 +2,14 @@
 
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::Included;
-use mars_client::network::names::TREASURY;
 use mars_client::trade::{Quote, Warning};
 use mars_format::figures::{percent, usd};
 use mars_inspect::treasury::reserve_limits;
-use mars_inspect::view::token;
-use mars_types::treasury::{BasketReceipt, ExitWindowResponse, QueryMsg};
+use mars_types::treasury::{BasketReceipt, ExitWindowResponse};
 use mars_types::{Asset, Bps, events};
 use serde::Serialize;
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::Output;
 use crate::output::table::{Table, fields};
@@ -40,11 +38,10 @@ pub struct ExpectedExit {
 
 impl ExpectedExit {
     pub async fn query(context: &Context, receipt: BasketReceipt, quote: Quote) -> Result<Self, Failure> {
-        let chain = context.chain()?;
-        let window: ExitWindowResponse = ask(context, &chain, TREASURY, &QueryMsg::ExitWindow {}).await?;
+        let window = context.treasury().exit_window().await?;
         let worth = quote.gets_value.filter(|_| quote.unpriced.is_empty());
         let is_short = receipt.external_high < receipt.user_owned;
-        let limits = if is_short { reserve_limits::query(context, &chain).await? } else { None };
+        let limits = if is_short { reserve_limits::query(context).await? } else { None };
         Ok(Self {
             loss: worth.map(|_| quote.loss()),
             unpriced: [quote.stale, quote.unpriced].concat(),
@@ -60,19 +57,19 @@ impl ExpectedExit {
 }
 
 pub fn basket_receipt(context: &Context, receipt: &BasketReceipt) -> Result<Table, Failure> {
-    let mut rows = vec![("burns", token(context, "usdm", receipt.usdm)?)];
+    let mut rows = vec![("burns", context.show_token("usdm", receipt.usdm)?)];
     rows.extend(receipt.paid.iter().map(|paid| ("gets", context.show_amount(&paid.asset, paid.amount))));
     rows.push(("external assets before", usd(receipt.external_high)));
-    rows.push(("user-owned USDM before", token(context, "usdm", receipt.user_owned)?));
+    rows.push(("user-owned USDM before", context.show_token("usdm", receipt.user_owned)?));
     if let Some(remaining) = receipt.remaining {
-        rows.push(("still queued", token(context, "usdm", remaining)?));
+        rows.push(("still queued", context.show_token("usdm", remaining)?));
     }
     Ok(fields(rows))
 }
 
 pub fn expected_exit(context: &Context, exit: &ExpectedExit) -> Result<Table, Failure> {
     let ExpectedExit { receipt, fee, worth, unpriced, fixed, max_xms_per_usdm, .. } = exit;
-    let mut rows = vec![("burns", token(context, "usdm", receipt.usdm)?)];
+    let mut rows = vec![("burns", context.show_token("usdm", receipt.usdm)?)];
     for paid in &receipt.paid {
         let note = if fixed.contains(&paid.asset) {
             " (its price is assumed)"
@@ -87,13 +84,13 @@ pub fn expected_exit(context: &Context, exit: &ExpectedExit) -> Result<Table, Fa
     let per_usdm = worth.and_then(|worth| worth.checked_multiply_ratio(1_000_000u128, receipt.usdm).ok());
     rows.push(("worth", worth.map_or("unknown: a price is missing".into(), usd)));
     rows.push(("worth per USDM", per_usdm.map_or("-".into(), usd)));
-    rows.push(("fee, left to the other holders", token(context, "usdm", *fee)?));
+    rows.push(("fee, left to the other holders", context.show_token("usdm", *fee)?));
     Ok(fields(rows))
 }
 
 pub fn exit_window(context: &Context, response: &ExitWindowResponse) -> Result<Table, Failure> {
     Ok(fields([
-        ("can exit now", token(context, "usdm", response.left)?),
+        ("can exit now", context.show_token("usdm", response.left)?),
         ("fee", percent(Some(response.fee.u128().into()))),
     ]))
 }

@@ -4,15 +4,13 @@ use cosmwasm_std::Uint128;
 use mars_client::chain::Included;
 use mars_client::io::moment::Moment;
 use mars_client::network::amount::Amount;
-use mars_client::network::names::SWAP;
 use mars_format::figures::{lp_text, usd};
-use mars_inspect::view::token;
 use mars_types::events;
-use mars_types::swap::{PoolResponse, QueryMsg as QueryPool};
+use mars_types::swap::PoolResponse;
 use mars_types::treasury::{AllocateReceipt, ExecuteMsg, PositionKind, PositionsResponse, QueryMsg};
 
 use super::call::{expected, send, simulate};
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::swap::pools::in_order;
 use crate::contracts::swap::show::amounts;
 use crate::failure::{Failure, Outcome};
@@ -23,7 +21,7 @@ use crate::submit::flags::TxArgs;
 
 pub async fn allocate(context: &Context, pool: u32, amount: &str, deadline: Moment, tx: &TxArgs) -> Outcome {
     let (amount, held) = external_amount(context, pool, context.amount(amount)?).await?;
-    let deadline = deadline.after(context.now().await?);
+    let deadline = context.time(deadline).await?;
     let query = QueryMsg::SimulateAllocate { pool, amount, deadline: Some(deadline) };
     let receipt: Option<AllocateReceipt> = simulate(context, tx, &query).await?;
     let expected = expected(receipt.as_ref(), |receipt| allocate_receipt(context, &held, receipt))?;
@@ -38,9 +36,8 @@ async fn external_amount(
     pool: u32,
     amount: Amount,
 ) -> Result<(Uint128, PoolResponse), Failure> {
-    let network = context.network()?;
     for name in ["usdm", "xms"] {
-        if amount.asset.cw20_address() == Some(&network.contract(name)?.address) {
+        if amount.asset.cw20_address() == Some(context.contract(name)?) {
             let symbol = &amount.asset.symbol;
             return Err(Failure::usage(format!(
                 "give the amount of the other asset; {symbol} is added to match it"
@@ -48,13 +45,13 @@ async fn external_amount(
         }
     }
     let value = amount.value;
-    let held: PoolResponse = ask(context, &context.chain()?, SWAP, &QueryPool::Pool { pool }).await?;
+    let held = context.swap().pool(pool).await?;
     in_order(context, &held, vec![amount])?;
     Ok((value, held))
 }
 
 pub async fn unwind(context: &Context, pool: u32, tx: &TxArgs) -> Outcome {
-    let held: PoolResponse = ask(context, &context.chain()?, SWAP, &QueryPool::Pool { pool }).await?;
+    let held = context.swap().pool(pool).await?;
     let receipt = Box::new(move |context: &Context, tx: &Included| removed(context, &held, tx));
     send(context, tx, &ExecuteMsg::Unwind { pool }, None, receipt).await
 }
@@ -66,9 +63,9 @@ pub fn allocate_receipt(
 ) -> Result<Table, Failure> {
     Ok(fields([
         ("deposited", amounts(context, pool, &receipt.amounts)),
-        ("USDM minted", token(context, "usdm", receipt.usdm)?),
+        ("USDM minted", context.show_token("usdm", receipt.usdm)?),
         ("LP tokens", lp_text(receipt.lp)),
-        ("reward", token(context, "usdm", receipt.reward)?),
+        ("reward", context.show_token("usdm", receipt.reward)?),
     ]))
 }
 
@@ -80,7 +77,7 @@ pub fn positions(context: &Context, response: &PositionsResponse) -> Result<Tabl
             entry.position.pool.to_string(),
             format!("{:?}", entry.position.kind).to_lowercase(),
             lp_text(entry.position.lp),
-            token(context, "usdm", entry.position.minted)?,
+            context.show_token("usdm", entry.position.minted)?,
             fair.join(" + "),
             usd(entry.position.cap),
             match (entry.position.exit_only, entry.position.kind) {

@@ -1,14 +1,11 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
-use mars_client::contracts::list::PAGE;
 use mars_client::io::json::json_of;
 use mars_client::network::names::TREASURY;
+use mars_client::protocol::list::PAGE;
 use mars_client::trade::Deal;
 use mars_inspect::treasury::reserve_limits;
 use mars_types::treasury::{
-    AssetsResponse, ClaimEntry, ClaimsResponse, EpochResponse, ExitWindowResponse, MintReceipt,
-    MintRequirement, PositionsResponse, QueryMsg, Queue, RecoveryResponse, RedeemReceipt,
-    ReserveLimitsResponse,
+    ClaimEntry, ClaimsResponse, MintReceipt, QueryMsg, RedeemReceipt, ReserveLimitsResponse,
 };
 use mars_types::{AssetUnchecked, Simulation};
 use serde_json::Value;
@@ -18,8 +15,8 @@ use super::positions::positions;
 use super::queue;
 use super::show::{epoch, limits_table, mint_receipt, redeem_receipt};
 use super::solvency::Solvency;
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::contracts::standard::answers::{simulated, simulated_as};
 use crate::contracts::standard::query::ContractQuery;
@@ -82,14 +79,14 @@ pub enum Treasury {
 }
 
 impl Treasury {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Solvency => {
-                let answer = Solvency::query(context, chain).await?;
+                let answer = Solvency::query(context).await?;
                 Ok(Output::new(json_of(&answer)?, answer.table(context)?))
             }
             Self::Assets => {
-                let answer: AssetsResponse = ask(context, chain, TREASURY, &QueryMsg::Assets {}).await?;
+                let answer = context.treasury().assets().await?;
                 let rows = answer.assets.iter().map(|entry| {
                     [
                         context.symbol(&entry.asset),
@@ -103,7 +100,7 @@ impl Treasury {
                 Ok(Output::new(json_of(&answer)?, table))
             }
             Self::Epoch => {
-                let answer: EpochResponse = ask(context, chain, TREASURY, &QueryMsg::Epoch {}).await?;
+                let answer = context.treasury().epoch().await?;
                 Ok(Output::new(json_of(&answer)?, epoch(context, &answer)?))
             }
             Self::SimulateMint { amount } => {
@@ -111,68 +108,65 @@ impl Treasury {
                 let asset: AssetUnchecked = (&amount.asset).into();
                 let query =
                     QueryMsg::SimulateMint { asset, amount: amount.value, min_out: None, deadline: None };
-                let answer: Simulation<MintReceipt> = ask(context, chain, TREASURY, &query).await?;
+                let answer: Simulation<MintReceipt> = context.treasury().query(&query).await?;
                 mint_quote(context, json_of(&answer)?, &answer).await
             }
             Self::RequiredForMint { amount, asset } => {
                 let usdm = of_token(context, &amount, "usdm")?.value;
-                let query = QueryMsg::RequiredForMint { asset: context.asset_id(&asset)?, usdm };
-                let answer: MintRequirement = ask(context, chain, TREASURY, &query).await?;
+                let answer = context.treasury().required_for_mint(context.asset_id(&asset)?, usdm).await?;
                 mint_quote(context, json_of(&answer)?, &answer.simulation).await
             }
             Self::SimulateRedeem { amount, queue } => {
                 let usdm = of_token(context, &amount, "usdm")?.value;
                 let query = QueryMsg::SimulateRedeem { usdm, queue, min_out: None, deadline: None };
-                let answer: Simulation<RedeemReceipt> = ask(context, chain, TREASURY, &query).await?;
-                let network = context.network()?;
+                let answer: Simulation<RedeemReceipt> = context.treasury().query(&query).await?;
+                let network = context.network_file()?;
                 let deal =
                     answer.receipt.as_ref().map(|receipt| Deal::redemption(network, receipt)).transpose()?;
                 price::report(context, deal, simulated(&answer, |receipt| redeem_receipt(context, receipt))?)
                     .await
             }
             Self::Queue => {
-                let answer: Queue = ask(context, chain, TREASURY, &QueryMsg::Queue {}).await?;
+                let answer = context.treasury().queue().await?;
                 Ok(Output::new(json_of(&answer)?, queue::queue(context, &answer)?))
             }
             Self::Claims { owner, start_after, limit } => {
                 let owner = owner.map(|owner| context.address(&owner)).transpose()?;
-                let contract = &context.network()?.contract(TREASURY)?.address;
+                let contract = context.contract(TREASURY)?;
                 let after = |last: Option<&ClaimEntry>| QueryMsg::Claims {
                     owner: owner.clone(),
                     start_after: last.map(|last| last.id).or(start_after),
                     limit: PAGE,
                 };
                 let (entries, more) =
-                    limit.list(chain, contract, after, |page: ClaimsResponse| page.claims).await?;
+                    limit.list(context.chain(), contract, after, |page: ClaimsResponse| page.claims).await?;
                 let answer = ClaimsResponse { claims: entries };
                 Ok(Output::new(json_of(&answer)?, queue::claims(context, &answer)?).with_more(more))
             }
             Self::Positions => {
-                let answer: PositionsResponse =
-                    ask(context, chain, TREASURY, &QueryMsg::Positions {}).await?;
+                let answer = context.treasury().positions().await?;
                 Ok(Output::new(json_of(&answer)?, positions(context, &answer)?))
             }
             Self::ExitWindow => {
-                let answer: ExitWindowResponse =
-                    ask(context, chain, TREASURY, &QueryMsg::ExitWindow {}).await?;
+                let answer = context.treasury().exit_window().await?;
                 Ok(Output::new(json_of(&answer)?, exit_window(context, &answer)?))
             }
             Self::ReserveLimits => {
-                let limits = reserve_limits::query(context, chain).await?;
+                let limits = reserve_limits::query(context).await?;
                 let table = limits_table(context, limits.as_ref())?;
                 Ok(Output::new(json_of(&ReserveLimitsResponse { limits })?, table))
             }
             Self::Recovery => {
-                let answer: RecoveryResponse = ask(context, chain, TREASURY, &QueryMsg::Recovery {}).await?;
+                let answer = context.treasury().recovery().await?;
                 Ok(Output::new(json_of(&answer)?, queue::recovery(&answer)))
             }
-            Self::Contract(query) => query.run(context, chain, TREASURY).await,
+            Self::Contract(query) => query.run(context, TREASURY).await,
         }
     }
 }
 
 async fn mint_quote(context: &Context, json: Value, mint: &Simulation<MintReceipt>) -> Outcome {
-    let network = context.network()?;
+    let network = context.network_file()?;
     let deal = mint.receipt.as_ref().map(|receipt| Deal::mint(network, receipt)).transpose()?;
     price::report(context, deal, simulated_as(json, mint, |receipt| mint_receipt(context, receipt))?).await
 }

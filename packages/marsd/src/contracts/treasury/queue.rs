@@ -2,7 +2,6 @@
 
 use mars_client::chain::Included;
 use mars_format::figures::{count, utc};
-use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::treasury::{
     CancelReceipt, ClaimsResponse, Clock, ExecuteMsg, QueryMsg, Queue, RecoveryResponse, SettleReceipt,
@@ -47,10 +46,10 @@ pub fn settle_receipt(context: &Context, receipt: &SettleReceipt) -> Result<Tabl
         Ok([
             claim.id.to_string(),
             claim.owner.to_string(),
-            token(context, "usdm", claim.burned)?,
-            token(context, "xms", claim.paid)?,
-            token(context, "usdm", claim.returned)?,
-            token(context, "usdm", claim.remaining)?,
+            context.show_token("usdm", claim.burned)?,
+            context.show_token("xms", claim.paid)?,
+            context.show_token("usdm", claim.returned)?,
+            context.show_token("usdm", claim.remaining)?,
         ])
     });
     let rows: Vec<[String; 6]> = rows.collect::<Result<_, Failure>>()?;
@@ -60,21 +59,21 @@ pub fn settle_receipt(context: &Context, receipt: &SettleReceipt) -> Result<Tabl
 pub fn cancel_receipt(context: &Context, receipt: &CancelReceipt) -> Result<Table, Failure> {
     Ok(fields([
         ("claim", receipt.id.to_string()),
-        ("returned", token(context, "usdm", receipt.returned)?),
-        ("fee, burned", token(context, "usdm", receipt.fee)?),
+        ("returned", context.show_token("usdm", receipt.returned)?),
+        ("fee, burned", context.show_token("usdm", receipt.fee)?),
     ]))
 }
 
 pub fn queue(context: &Context, response: &Queue) -> Result<Table, Failure> {
     Ok(fields([
-        ("waiting", token(context, "usdm", response.waiting)?),
+        ("waiting", context.show_token("usdm", response.waiting)?),
         ("first in line", response.head.to_string()),
         ("next claim", response.next.to_string()),
-        ("queued in total", token(context, "usdm", response.submitted)?),
-        ("redeemed for XMS", token(context, "usdm", response.paid)?),
-        ("cancelled", token(context, "usdm", response.cancelled)?),
-        ("returned", token(context, "usdm", response.returned)?),
-        ("burned for assets", token(context, "usdm", response.claimed)?),
+        ("queued in total", context.show_token("usdm", response.submitted)?),
+        ("redeemed for XMS", context.show_token("usdm", response.paid)?),
+        ("cancelled", context.show_token("usdm", response.cancelled)?),
+        ("returned", context.show_token("usdm", response.returned)?),
+        ("burned for assets", context.show_token("usdm", response.claimed)?),
     ]))
 }
 
@@ -83,7 +82,7 @@ pub fn claims(context: &Context, response: &ClaimsResponse) -> Result<Table, Fai
         Ok([
             claim.id.to_string(),
             claim.owner.to_string(),
-            token(context, "usdm", claim.usdm)?,
+            context.show_token("usdm", claim.usdm)?,
             utc(claim.since),
             utc(claim.free_from),
         ])

@@ -1,7 +1,6 @@
 use cosmwasm_std::{Decimal, Uint128};
 use mars_client::chain::Included;
 use mars_format::figures::{grouped, usd, utc};
-use mars_inspect::view::token;
 use mars_types::treasury::{CapTerm, EpochResponse, MintReceipt, RedeemReceipt, ReserveLimits};
 use mars_types::{TokenBucket, events};
 
@@ -16,24 +15,24 @@ pub fn mint_receipt(context: &Context, receipt: &MintReceipt) -> Result<Table, F
         ("pays", context.show_amount(&receipt.asset, receipt.amount)),
         ("credited at", format!("{} USD", grouped(&receipt.price.to_string()))),
         ("value", usd(receipt.value)),
-        ("fee", token(context, "usdm", receipt.fee)?),
-        ("gets", token(context, "usdm", receipt.usdm)?),
-        ("room under the cap", token(context, "usdm", receipt.room)?),
+        ("fee", context.show_token("usdm", receipt.fee)?),
+        ("gets", context.show_token("usdm", receipt.usdm)?),
+        ("room under the cap", context.show_token("usdm", receipt.room)?),
     ]))
 }
 
 pub fn redeem_receipt(context: &Context, receipt: &RedeemReceipt) -> Result<Table, Failure> {
     let mut rows = vec![
-        ("burns", token(context, "usdm", receipt.usdm)?),
+        ("burns", context.show_token("usdm", receipt.usdm)?),
         ("price of XMS", receipt.price.map_or("-".into(), |price| format!("{price} USD"))),
-        ("fee", token(context, "xms", receipt.fee)?),
-        ("gets", token(context, "xms", receipt.xms)?),
-        ("epoch budget left", token(context, "usdm", receipt.epoch_budget)?),
-        ("daily budget left", token(context, "usdm", receipt.day_budget)?),
-        ("left in the reserve", token(context, "xms", receipt.reserve)?),
+        ("fee", context.show_token("xms", receipt.fee)?),
+        ("gets", context.show_token("xms", receipt.xms)?),
+        ("epoch budget left", context.show_token("usdm", receipt.epoch_budget)?),
+        ("daily budget left", context.show_token("usdm", receipt.day_budget)?),
+        ("left in the reserve", context.show_token("xms", receipt.reserve)?),
     ];
     if !receipt.queued.is_zero() {
-        rows.push(("waiting in the queue", token(context, "usdm", receipt.queued)?));
+        rows.push(("waiting in the queue", context.show_token("usdm", receipt.queued)?));
     }
     if !receipt.settled.is_empty() {
         rows.push(("claims settled first", receipt.settled.len().to_string()));
@@ -43,27 +42,27 @@ pub fn redeem_receipt(context: &Context, receipt: &RedeemReceipt) -> Result<Tabl
 
 pub fn epoch(context: &Context, response: &EpochResponse) -> Result<Table, Failure> {
     let optional =
-        |value: Option<Uint128>| value.map_or(Ok("-".into()), |value| token(context, "usdm", value));
+        |value: Option<Uint128>| value.map_or(Ok("-".into()), |value| context.show_token("usdm", value));
     let bucket = |bucket: &TokenBucket| -> Result<String, Failure> {
         Ok(format!(
             "{} of {}",
-            token(context, "usdm", bucket.level)?,
-            token(context, "usdm", bucket.capacity)?
+            context.show_token("usdm", bucket.level)?,
+            context.show_token("usdm", bucket.capacity)?
         ))
     };
     Ok(fields([
         ("epoch", response.epoch.to_string()),
         ("closed at", utc(response.closed_at)),
         ("XMS price", response.xms_price.map_or("-".into(), |price: Decimal| format!("{price} USD"))),
-        ("circulating", token(context, "xms", response.circulating)?),
+        ("circulating", context.show_token("xms", response.circulating)?),
         ("depth", response.depth.map_or("-".into(), usd)),
         ("cap by price", optional(response.price_term)?),
         ("cap before the ceiling", optional(response.raw)?),
-        ("ceiling", token(context, "usdm", response.ceiling)?),
-        ("cap", token(context, "usdm", response.cap_user)?),
+        ("ceiling", context.show_token("usdm", response.ceiling)?),
+        ("cap", context.show_token("usdm", response.cap_user)?),
         ("cap limited by", binding(response.binding).into()),
-        ("user-owned", token(context, "usdm", response.user_owned)?),
-        ("room under the cap", token(context, "usdm", response.room)?),
+        ("user-owned", context.show_token("usdm", response.user_owned)?),
+        ("room under the cap", context.show_token("usdm", response.room)?),
         ("mint limit", bucket(&response.mint_limit)?),
         ("redemption budget, epoch", bucket(&response.epoch_budget)?),
         ("redemption budget, day", bucket(&response.day_budget)?),
@@ -117,8 +116,8 @@ pub fn limits_table(context: &Context, limits: Option<&ReserveLimits>) -> Result
         return Ok(fields([("limits", "none: the price of XMS decides how much of it leaves".to_string())]));
     };
     Ok(fields([
-        ("redemptions, per day", token(context, "xms", per_day.capacity)?),
-        ("  available now", token(context, "xms", per_day.level)?),
+        ("redemptions, per day", context.show_token("xms", per_day.capacity)?),
+        ("  available now", context.show_token("xms", per_day.level)?),
         ("exits, per USDM", format!("{per_usdm} XMS")),
     ]))
 }

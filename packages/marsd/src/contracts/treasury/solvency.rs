@@ -1,18 +1,15 @@
 //! The treasury's balance sheet, with its assets at the last reported prices.
 
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
-use mars_client::contracts::value::{Holding, Reserves, Status};
-use mars_client::network::names::TREASURY;
+use mars_client::protocol::value::{Holding, Reserves, Status};
 use mars_format::figures::{decimal, percent, price_status, span, usd, utc};
 use mars_inspect::treasury::backing::{coverage, partial_sum, total};
 use mars_inspect::treasury::reserve_limits;
-use mars_inspect::view::token;
-use mars_types::treasury::{Level, QueryMsg, ReserveLimits, SolvencyResponse};
+use mars_types::treasury::{Level, ReserveLimits, SolvencyResponse};
 use serde::Serialize;
 
 use super::show::binding;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::table::{Table, fields};
 
@@ -32,12 +29,12 @@ pub struct Solvency {
 }
 
 impl Solvency {
-    pub async fn query(context: &Context, chain: &Chain) -> Result<Self, Failure> {
-        let (network, chain) = (context.network()?, &chain.pinned().await?);
-        let mut response: SolvencyResponse = ask(context, chain, TREASURY, &QueryMsg::Solvency {}).await?;
-        let backing = Reserves::query(chain, network, response.usdm_supply).await?;
+    pub async fn query(context: &Context) -> Result<Self, Failure> {
+        let context = &context.pinned().await?;
+        let mut response = context.treasury().solvency().await?;
+        let backing = Reserves::query(context, response.usdm_supply).await?;
         let at_lowest_prices = std::mem::replace(&mut response.coverage, backing.coverage);
-        let reserve_limits = reserve_limits::query(context, chain).await?;
+        let reserve_limits = reserve_limits::query(context).await?;
         Ok(Self { response, at_lowest_prices, backing, reserve_limits })
     }
 
@@ -84,7 +81,7 @@ impl Solvency {
             }
         }
         rows.extend([
-            ("user-owned USDM", token(context, "usdm", response.user_owned)?),
+            ("user-owned USDM", context.show_token("usdm", response.user_owned)?),
             ("surplus", partial_sum(response.surplus, self.is_complete())),
             (
                 "recovery",
@@ -101,7 +98,7 @@ impl Solvency {
     }
 
     fn supply(&self, context: &Context) -> Result<Rows, Failure> {
-        let (response, usdm) = (&self.response, |value| token(context, "usdm", value));
+        let (response, usdm) = (&self.response, |value| context.show_token("usdm", value));
         let control_ratio = response.control_ratio.filter(|_| self.is_complete());
         Ok(vec![
             ("  cap", usdm(response.cap_user)?),
@@ -115,13 +112,13 @@ impl Solvency {
     }
 
     fn redemptions(&self, context: &Context) -> Result<Rows, Failure> {
-        let mut rows = vec![("  redemption reserve", token(context, "xms", self.response.reserve)?)];
+        let mut rows = vec![("  redemption reserve", context.show_token("xms", self.response.reserve)?)];
         if let Some(limits) = &self.reserve_limits {
             rows.push(("  reserve limits", reserve_limits::summary(context, limits)?));
         }
         rows.extend([
-            ("  waiting in the queue", token(context, "usdm", self.response.queue)?),
-            ("  redeemed in total", token(context, "usdm", self.response.redeemed)?),
+            ("  waiting in the queue", context.show_token("usdm", self.response.queue)?),
+            ("  redeemed in total", context.show_token("usdm", self.response.redeemed)?),
         ]);
         Ok(rows)
     }

@@ -5,18 +5,16 @@ use mars_client::Any;
 use mars_client::io::json::json_of;
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
-use mars_client::network::names::TREASURY;
 use mars_client::trade::{self, Deal, PoolLoss, Purpose, Quote, trusted};
 use mars_client::tx::message;
-use mars_inspect::view::token;
-use mars_types::treasury::{EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
+use mars_types::treasury::{MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{AssetAmount, Refusal, RefusalCode, Simulation};
 
 use super::args::Trade;
 use super::show::{mint_receipt, minted, redeem_receipt, redeemed};
 use super::warn;
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
@@ -39,7 +37,7 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
         min_out: requested,
         deadline: Some(order.deadline),
     };
-    let simulation: Simulation<MintReceipt> = ask(context, &context.chain()?, TREASURY, &query).await?;
+    let simulation: Simulation<MintReceipt> = context.treasury().query(&query).await?;
     let mint = |min_out| order.mint(&(&amount.asset).into(), amount.value, min_out);
     let receipt = match simulation.result() {
         Ok(receipt) => receipt,
@@ -55,7 +53,7 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
             return Err(Failure::would_refuse(refusal));
         }
     };
-    let deal = Deal::mint(context.network()?, &receipt)?;
+    let deal = Deal::mint(context.network_file()?, &receipt)?;
     let (quote, min_out) = trade.check(context, deal, amount.value, requested, receipt.usdm).await?;
     let expected = Output::new(json_of(&receipt)?, mint_receipt(context, &receipt)?);
     let expected = Some(price::with_loss(expected, Some(&quote)));
@@ -83,8 +81,8 @@ async fn draft_redemption(
         min_out: requested,
         deadline: Some(order.deadline),
     };
-    let simulation: Simulation<RedeemReceipt> = ask(context, &context.chain()?, TREASURY, &query).await?;
-    warn::of_redemption(context, &context.chain()?).await;
+    let simulation: Simulation<RedeemReceipt> = context.treasury().query(&query).await?;
+    warn::of_redemption(context).await;
     let redeem = |min_out| order.redeem(amount.value, min_out, queue);
     let receipt = match simulation.result() {
         Ok(receipt) => receipt,
@@ -104,7 +102,7 @@ async fn draft_redemption(
     };
     // The minimum is for the whole amount, even if only a part is paid immediately.
     let xms = receipt.xms.checked_multiply_ratio(amount.value, receipt.usdm).unwrap_or_default();
-    let deal = Deal::redemption(context.network()?, &receipt)?;
+    let deal = Deal::redemption(context.network_file()?, &receipt)?;
     let (quote, min_out) = trade.check(context, deal, amount.value, requested, xms).await?;
     warn::of_claim(context, &receipt).await;
     let expected = Output::new(json_of(&receipt)?, redeem_receipt(context, &receipt)?);
@@ -113,7 +111,7 @@ async fn draft_redemption(
 }
 
 fn token_asset(context: &Context, contract: &str) -> Result<Asset, Failure> {
-    context.asset(&format!("cw20:{}", context.network()?.contract(contract)?.address))
+    context.asset(&format!("cw20:{}", context.contract(contract)?))
 }
 
 impl Trade {
@@ -151,7 +149,8 @@ impl Trade {
     ) -> Result<Option<Uint128>, Failure> {
         let Some(own) = requested.filter(|_| !self.terms.tx.flags.simulates()) else { return Ok(None) };
         let pays = AssetAmount { asset: trusted((&pays.asset).into()), amount: pays.value };
-        let (wanted, limits) = (trade::token(context.network()?, wanted)?, self.loss.limits(Purpose::Trade));
+        let (wanted, limits) =
+            (trade::token(context.network_file()?, wanted)?, self.loss.limits(Purpose::Trade));
         let prices = price::prices(context, &[pays.asset.clone(), wanted.clone()], &limits).await?;
         // Like a value in µUSD, USDM and XMS have six decimals.
         let fair = || prices.value(&pays)?.checked_div_floor(prices.get(&wanted)?.low).ok();
@@ -185,12 +184,12 @@ async fn budget_advice(
         RefusalCode::DayBudget => ("a day", "over 24 hours"),
         _ => return Ok(None),
     };
-    let epoch: EpochResponse = ask(context, &context.chain()?, TREASURY, &QueryMsg::Epoch {}).await?;
+    let epoch = context.treasury().epoch().await?;
     let budget = match refusal.code {
         RefusalCode::EpochBudget => epoch.epoch_budget,
         _ => epoch.day_budget,
     };
-    let capacity = token(context, "usdm", budget.capacity)?;
+    let capacity = context.show_token("usdm", budget.capacity)?;
     let queue = "add --queue to put the rest into the redemption queue, which is paid as budgets refill";
     if budget.capacity.is_zero() {
         return Ok(Some(format!(

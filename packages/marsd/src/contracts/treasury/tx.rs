@@ -2,18 +2,17 @@ use std::path::Path;
 
 use mars_client::io::{json, text};
 use mars_client::network::amount::Amount;
-use mars_client::network::names::{SWAP, TREASURY};
+use mars_client::network::names::TREASURY;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::tx::message;
 use mars_types::Bps;
-use mars_types::swap::{PoolResponse, QueryMsg as PoolQuery};
 use mars_types::treasury::{AssetCap, Cw20HookMsg, ExecuteMsg, LowerLimits, Params, SwitchUnchecked};
 
 use super::args::{LowerLimitsArgs, Switch, Treasury};
 use super::trade::{mint, redeem};
 use super::{exit, positions, queue};
+use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::context::{Context, ask};
 use crate::contracts::swap::pools::{in_order, lp_amount};
 use crate::failure::{Failure, Outcome};
 use crate::input::json_message;
@@ -34,7 +33,7 @@ impl Treasury {
             }
             Self::Unwind { pool, tx } => return positions::unwind(context, pool, &tx).await,
             Self::RegisterPosition { pool, kind, cap, tx } => {
-                let swap = context.network()?.contract("swap")?.address.clone();
+                let swap = context.contract("swap")?.to_string();
                 (ExecuteMsg::RegisterPosition { swap, pool, kind: kind.into(), cap }, tx)
             }
             Self::UpdatePosition { pool, cap, exit_only, tx } => {
@@ -43,19 +42,17 @@ impl Treasury {
             Self::UnregisterPosition { pool, tx } => (ExecuteMsg::UnregisterPosition { pool }, tx),
             Self::Deposit { pool, amounts, min_lp, deadline, tx } => {
                 let given = context.amounts(&amounts.join(","))?;
-                let chain = context.chain()?;
-                let held: PoolResponse = ask(context, &chain, SWAP, &PoolQuery::Pool { pool }).await?;
+                let held = context.swap().pool(pool).await?;
                 let (min_lp, amounts) =
                     (lp_amount(&context.subject, &held, &min_lp)?, in_order(context, &held, given)?);
                 let amounts = amounts.into_iter().map(|amount| amount.value).collect();
-                let deadline = deadline.after(context.now().await?);
+                let deadline = context.time(deadline).await?;
                 (ExecuteMsg::Deposit { pool, amounts, min_lp, deadline }, tx)
             }
             Self::Remove { pool, lp, deadline, tx } => {
-                let chain = context.chain()?;
-                let held: PoolResponse = ask(context, &chain, SWAP, &PoolQuery::Pool { pool }).await?;
+                let held = context.swap().pool(pool).await?;
                 let lp = lp_amount(&context.subject, &held, &lp)?;
-                let deadline = deadline.after(context.now().await?);
+                let deadline = context.time(deadline).await?;
                 (ExecuteMsg::Remove { pool, lp, deadline }, tx)
             }
             Self::Spend { amount, recipient, gift, tx } => {
@@ -122,15 +119,14 @@ impl Treasury {
 
 async fn fund_reserve(context: &Context, amount: &str, tx: &TxArgs) -> Outcome {
     let amount = of_token(context, amount, "xms")?;
-    let network = context.network()?;
-    let (xms, treasury) = (&network.contract("xms")?.address, &network.contract(TREASURY)?.address);
+    let (xms, treasury) = (context.contract("xms")?, context.contract(TREASURY)?);
     let fund = send_token(context, tx, xms, treasury, amount.value, &Cw20HookMsg::FundReserve {})?;
-    submit(context, context.chain()?, tx, Draft::of(vec![fund])).await
+    submit(context, tx, Draft::of(vec![fund])).await
 }
 
 async fn fund_surplus(context: &Context, amount: &str, tx: &TxArgs) -> Outcome {
     let Amount { value, asset } = context.amount(amount)?;
-    let treasury = &context.network()?.contract(TREASURY)?.address;
+    let treasury = context.contract(TREASURY)?;
     let fund = match asset.cw20_address() {
         Some(token) => send_token(context, tx, token, treasury, value, &Cw20HookMsg::FundSurplus {})?,
         None => {
@@ -138,7 +134,7 @@ async fn fund_surplus(context: &Context, amount: &str, tx: &TxArgs) -> Outcome {
             message::execute(tx.sender(context)?.as_ref(), treasury, &ExecuteMsg::FundSurplus {}, vec![coin])?
         }
     };
-    submit(context, context.chain()?, tx, Draft::of(vec![fund])).await
+    submit(context, tx, Draft::of(vec![fund])).await
 }
 
 fn switch_id(context: &Context, text: &str) -> Result<SwitchUnchecked, Failure> {
@@ -156,8 +152,7 @@ fn params(file: &Path) -> Result<Params, Failure> {
     let invalid =
         |why: &dyn std::fmt::Display| Failure::usage(format!("parameter file {}: {why}", file.display()));
     let written: serde_json::Value = json::parse(&text).map_err(|error| invalid(&error))?;
-    let params: Params =
-        mars_client::contracts::decode::strictly(written).map_err(|error| invalid(&error))?;
+    let params: Params = mars_client::protocol::decode::strictly(written).map_err(|error| invalid(&error))?;
     params.check().map_err(|error| invalid(&error))?;
     Ok(params)
 }

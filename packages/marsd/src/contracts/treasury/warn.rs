@@ -1,24 +1,19 @@
 //! Tells a holder why a redemption pays little, or late. A query that fails never stops it.
 
-use mars_client::chain::Chain;
-use mars_client::network::names::{ORACLE, TREASURY};
 use mars_client::trade::warnings::redemption_lags;
 use mars_client::trade::{Deal, appraise};
 use mars_format::figures::{count, decimal};
-use mars_inspect::view::token;
-use mars_types::oracle::{self, MarketResponse};
-use mars_types::treasury::{
-    BasketReceipt, BasketTerms, CancelReceipt, EpochResponse, QueryMsg, Queue, RedeemReceipt,
-};
-use mars_types::{AssetUnchecked, Simulation};
+use mars_types::AssetUnchecked;
+use mars_types::oracle::MarketResponse;
+use mars_types::treasury::{BasketTerms, CancelReceipt, EpochResponse, Queue, RedeemReceipt};
 
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::price::show::{amounts, dollars};
 use crate::failure::Failure;
 
 /// Explains a redemption's loss after XMS has fallen.
-pub async fn of_redemption(context: &Context, chain: &Chain) {
-    if let Ok(Some(cause)) = fall(context, chain).await {
+pub async fn of_redemption(context: &Context) {
+    if let Ok(Some(cause)) = fall(context).await {
         context.warn(cause);
     }
 }
@@ -50,36 +45,33 @@ async fn exit_instead(
     context: &Context,
     &CancelReceipt { id, fee, .. }: &CancelReceipt,
 ) -> Result<String, Failure> {
-    let (chain, network) = (context.chain()?, context.network()?);
+    let network = context.network_file()?;
     let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: u32::MAX.into(), recipient: None };
-    let query = QueryMsg::SimulateClaimBasket { id: Some(id), amount: None, basket: basket.clone() };
-    let simulation: Simulation<BasketReceipt> = ask(context, &chain, TREASURY, &query).await?;
+    let simulation = context.treasury().simulate_claim_basket(Some(id), None, basket.clone()).await?;
     let Deal { pays, offer, .. } =
         Deal::exit(network, &basket, &simulation.result().map_err(Failure::would_refuse)?)?;
-    let exit = appraise(&chain, network, &pays, offer).await?;
+    let exit = appraise(context, &pays, offer).await?;
     let worth = exit.gets_value.filter(|_| exit.unpriced.is_empty() && exit.stale.is_empty());
     let cost = worth.map(|worth| format!("costs {} and ", dollars(Some(pays.amount.saturating_sub(worth)))));
     Ok(format!(
         "note: cancelling costs {}; exiting {}pays {}: marsd tx treasury claim-basket --claim {id}",
-        token(context, "usdm", fee)?,
+        context.show_token("usdm", fee)?,
         cost.unwrap_or_default(),
         amounts(context, &exit.offer.gets)
     ))
 }
 
 async fn days_to_pay(context: &Context, receipt: &RedeemReceipt) -> Result<u64, Failure> {
-    let chain = context.chain()?;
-    let Queue { waiting, .. } = ask(context, &chain, TREASURY, &QueryMsg::Queue {}).await?;
-    let EpochResponse { day_budget, .. } = ask(context, &chain, TREASURY, &QueryMsg::Epoch {}).await?;
+    let Queue { waiting, .. } = context.treasury().queue().await?;
+    let EpochResponse { day_budget, .. } = context.treasury().epoch().await?;
     let total = waiting.saturating_add(receipt.usdm).saturating_add(receipt.queued);
     let days = total.saturating_sub(day_budget.level).checked_div(day_budget.capacity).unwrap_or_default();
     Ok(days.u128().try_into().unwrap_or(u64::MAX))
 }
 
-async fn fall(context: &Context, chain: &Chain) -> Result<Option<String>, Failure> {
-    let network = context.network()?;
-    let query = oracle::QueryMsg::Market { asset: AssetUnchecked::cw20(&network.contract("xms")?.address) };
-    let MarketResponse { market, .. } = ask(context, chain, ORACLE, &query).await?;
+async fn fall(context: &Context) -> Result<Option<String>, Failure> {
+    let MarketResponse { market, .. } =
+        context.oracle().market(AssetUnchecked::cw20(context.contract("xms")?)).await?;
     let Some(market) = market.filter(redemption_lags) else { return Ok(None) };
     let [now, price] = [market.mint, market.payout_price()]
         .map(|price| decimal(price.atomics().multiply_ratio(1u128, 10u128.pow(12)), 6));

@@ -1,6 +1,5 @@
 use mars_client::chain::Included;
 use mars_format::figures::{count, span, utc};
-use mars_inspect::view::token;
 use mars_types::events;
 use mars_types::vesting::{AccountResponse, ClaimReceipt, PlansResponse, Schedule, Start};
 
@@ -27,8 +26,8 @@ pub fn plans(context: &Context, response: &PlansResponse) -> Result<Table, Failu
         rows.push([
             context.name(plan.grantor.as_str()),
             plan.name.clone(),
-            token(context, "xms", plan.funded)?,
-            token(context, "xms", plan.assigned)?,
+            context.show_token("xms", plan.funded)?,
+            context.show_token("xms", plan.assigned)?,
             schedule(&plan.schedule),
         ]);
     }
@@ -40,20 +39,20 @@ pub fn account(context: &Context, response: &AccountResponse) -> Result<Table, F
     let name = |who: &cosmwasm_std::Addr| context.name(who.as_str());
     let mut rows = vec![
         ("account".to_string(), response.address.to_string()),
-        ("claimable".into(), token(context, "xms", response.claimable)?),
-        ("still vesting".into(), token(context, "xms", response.locked)?),
-        ("votes".into(), token(context, "xms", response.power)?),
+        ("claimable".into(), context.show_token("xms", response.claimable)?),
+        ("still vesting".into(), context.show_token("xms", response.locked)?),
+        ("votes".into(), context.show_token("xms", response.power)?),
         ("votes cast by".into(), response.delegate.as_ref().map_or("the account itself".into(), name)),
     ];
     if let Some(to) = &response.offered_to {
         rows.push(("offered to".into(), name(to)));
     }
     for grant in &response.grants {
-        let [released, total] = [grant.released, grant.total].map(|amount| token(context, "xms", amount));
+        let [released, total] = [grant.released, grant.total].map(|amount| context.show_token("xms", amount));
         rows.push((schedule(&grant.schedule), format!("{} released of {}", released?, total?)));
     }
     for harvest in &response.harvests {
-        let each = token(context, "xms", harvest.part)?;
+        let each = context.show_token("xms", harvest.part)?;
         let parts = count(harvest.parts_left, "part");
         rows.push((
             "rewards".into(),
@@ -65,8 +64,8 @@ pub fn account(context: &Context, response: &AccountResponse) -> Result<Table, F
 
 pub fn claim_receipt(context: &Context, receipt: &ClaimReceipt) -> Result<Table, Failure> {
     Ok(fields([
-        ("gets", token(context, "xms", receipt.paid)?),
-        ("still vesting", token(context, "xms", receipt.locked)?),
+        ("gets", context.show_token("xms", receipt.paid)?),
+        ("still vesting", context.show_token("xms", receipt.locked)?),
     ]))
 }
 

@@ -180,8 +180,8 @@ impl Vesting {
 
 /// The grantor of the only plan with this name, unless that is the sender.
 async fn other_grantor(context: &Context, tx: &TxArgs, name: &str) -> Result<Option<String>, Failure> {
-    let (chain, sender) = (context.chain()?, tx.sender(context)?.to_string());
-    let plans = all_plans(context, &chain).await?.plans;
+    let sender = tx.sender(context)?.to_string();
+    let plans = all_plans(context).await?.plans;
     let mut grantors: Vec<_> =
         plans.iter().filter(|plan| plan.name == name).map(|plan| plan.grantor.to_string()).collect();
     Ok(grantors.pop().filter(|grantor| grantors.is_empty() && *grantor != sender))

@@ -1,5 +1,4 @@
 use clap::Subcommand;
-use mars_client::chain::Chain;
 use mars_client::tx::message;
 use serde_json::json;
 
@@ -27,10 +26,10 @@ pub enum Bank {
 }
 
 impl Bank {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Balances { account } => {
-                let coins = chain.balances(&context.address(&account)?).await?;
+                let coins = context.chain().balances(&context.address(&account)?).await?;
                 if context.file_assets().iter().any(|asset| asset.cw20_address().is_some()) {
                     mention_tokens(context, &account);
                 }
@@ -38,7 +37,7 @@ impl Bank {
             }
             Self::Balance { account, denom } => {
                 let denom = context.denom(&denom)?;
-                let coin = chain.balance(&context.address(&account)?, &denom).await?;
+                let coin = context.chain().balance(&context.address(&account)?, &denom).await?;
                 if context.token_behind(&denom).is_some() {
                     mention_tokens(context, &account);
                 }
@@ -46,7 +45,7 @@ impl Bank {
                 Ok(Output::new(json!({"balance": {"denom": coin.denom, "amount": coin.amount}}), text))
             }
             Self::Total => {
-                let coins = chain.supply().await?;
+                let coins = context.chain().supply().await?;
                 Ok(Output::new(json!({"supply": message::coins(&coins)}), table(context, &coins)))
             }
         }

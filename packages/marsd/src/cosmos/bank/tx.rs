@@ -120,13 +120,12 @@ impl MultiSend {
                 |it: &Amount| Payout { account: to.clone(), asset: (&it.asset).into(), amount: it.value };
             payouts.extend(amounts.iter().map(payout));
         }
-        let chain = context.chain()?;
-        let summary = Summary::of((lookup != Lookup::Nothing).then_some(&chain), &payouts).await?;
+        let summary = Summary::of((lookup != Lookup::Nothing).then_some(context.chain()), &payouts).await?;
         let shown =
             move |context: &Context| Some(Output::new(json!(summary), summary.text(context).trim_end()));
         let expected = shown(context);
         let receipt = Box::new(move |context: &Context, _: &_| shown(context));
-        submit(context, chain, &tx, Draft { messages, expected, receipt }).await
+        submit(context, &tx, Draft { messages, expected, receipt }).await
     }
 }
 

@@ -13,7 +13,7 @@ use mars_types::{AssetUnchecked, Simulation, events};
 use serde_json::json;
 
 use super::receiver::check_chain;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::cosmos::ibc::show::transfer;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
@@ -75,17 +75,15 @@ impl Transfer {
 
     /// A token that has a coin takes the bridge only on the bridge's own channels.
     async fn leaves_as_coin(&self, context: &Context, token: &str) -> Result<bool, Failure> {
-        if context.coins()?.pair(&AssetUnchecked::cw20(token)).is_none() {
+        if context.coins().pair(&AssetUnchecked::cw20(token)).is_none() {
             return Ok(false);
         }
         // Scripts expect the bridge's `not_listed` for a channel that does not exist.
-        Ok(context.network()?.contract(BRIDGE).is_err()
-            || context.chain()?.has_ibc_channel(TRANSFER_PORT, &self.channel).await?)
+        Ok(!context.has(BRIDGE) || context.chain().has_ibc_channel(TRANSFER_PORT, &self.channel).await?)
     }
 
     /// Sends USDM or XMS over the bridge.
     async fn token(&self, context: &Context, token: &str, amount: Uint128) -> Result<Draft, Failure> {
-        let chain = context.chain()?;
         let msg = TransferMsg {
             channel: self.channel.clone(),
             remote_address: self.to.clone(),
@@ -93,22 +91,21 @@ impl Transfer {
             memo: self.memo.clone(),
         };
         let question = QueryMsg::SimulateTransfer { token: token.into(), amount, transfer: msg.clone() };
-        let simulated: Simulation<TransferReceipt> = ask(context, &chain, BRIDGE, &question).await?;
+        let simulated: Simulation<TransferReceipt> = context.ask(BRIDGE, &question).await?;
         let receipt = simulated.result().map_err(Failure::would_refuse)?;
-        let PortResponse { port_id } = ask(context, &chain, BRIDGE, &QueryMsg::Port {}).await?;
-        let client = chain.ibc_client(&port_id, &msg.channel).await?;
-        check_chain(Some(context.network()?), &client.chain_id, &self.to)?;
+        let PortResponse { port_id } = context.bridge().port().await?;
+        let client = context.chain().ibc_client(&port_id, &msg.channel).await?;
+        check_chain(Some(context.network_file()?), &client.chain_id, &self.to)?;
         let expected = Output::new(json_of(&receipt)?, transfer(context, token, &client, &receipt));
-        let bridge = &context.network()?.contract(BRIDGE)?.address;
+        let bridge = context.contract(BRIDGE)?;
         let messages = vec![send_token(context, &self.tx, token, bridge, amount, &msg)?];
         Ok(Draft { messages, expected: Some(expected), receipt: Box::new(show_event::<events::BridgedOut>) })
     }
 
     /// Sends a coin with the transfer module of the chain.
     async fn coin(&self, context: &Context, coin: Coin) -> Result<Draft, Failure> {
-        let chain = context.chain()?;
-        let client = chain.ibc_client(TRANSFER_PORT, &self.channel).await?;
-        check_chain(context.network().ok(), &client.chain_id, &self.to)?;
+        let client = context.chain().ibc_client(TRANSFER_PORT, &self.channel).await?;
+        check_chain(context.network_file().ok(), &client.chain_id, &self.to)?;
         let timeout = context.now().await?.saturating_add(self.expires.as_secs());
         let expected = Output::new(
             json!({"chain_id": client.chain_id, "timeout": timeout}),

@@ -3,7 +3,6 @@ use std::path::PathBuf;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use clap::{Args, Subcommand};
-use mars_client::chain::Chain;
 use mars_client::io::atomic_file;
 use mars_client::tx::wasm;
 use mars_client::{AccountId, Error};
@@ -87,16 +86,16 @@ pub struct BuildAddress {
 }
 
 impl Wasm {
-    pub async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Code { code_id, file } => {
-                let (info, code) = chain.code(code_id).await?;
+                let (info, code) = context.chain().code(code_id).await?;
                 atomic_file::write(&file, &code)?;
                 let text = format!("{} bytes written to {}", code.len(), file.display());
                 Ok(Output::new(code_json(&info), text))
             }
             Self::ListCode => {
-                let codes = chain.codes().await?;
+                let codes = context.chain().codes().await?;
                 let rows = codes
                     .iter()
                     .map(|c| [c.code_id.to_string(), hex::encode(&c.data_hash), c.creator.clone()]);
@@ -105,7 +104,7 @@ impl Wasm {
             }
             Self::Contract { contract } => {
                 let address = context.address(&contract)?;
-                let info = chain.contract_info(&address).await?;
+                let info = context.chain().contract_info(&address).await?;
                 let json = json!({"address": address, "contract_info": {"code_id": info.code_id.to_string(),
                     "creator": info.creator, "admin": info.admin, "label": info.label, "ibc_port_id": info.ibc_port_id}});
                 let rows = [
@@ -118,11 +117,11 @@ impl Wasm {
                 Ok(Output::new(json, fields(rows)))
             }
             Self::ContractHistory { contract } => {
-                Ok(history(&chain.code_history(&context.address(&contract)?).await?))
+                Ok(history(&context.chain().code_history(&context.address(&contract)?).await?))
             }
-            Self::ContractState(state) => state.run(context, chain).await,
+            Self::ContractState(state) => state.run(context).await,
             Self::ListContractByCode { code_id } => {
-                let contracts = chain.contracts_by_code(code_id).await?;
+                let contracts = context.chain().contracts_by_code(code_id).await?;
                 let text = contracts.join("\n");
                 Ok(Output::new(json!({"contracts": contracts}), text))
             }
@@ -132,15 +131,16 @@ impl Wasm {
 }
 
 impl ContractState {
-    async fn run(self, context: &Context, chain: &Chain) -> Outcome {
+    async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Smart { contract, query } => {
                 let response: Value =
-                    chain.smart(&context.address(&contract)?, &json_message(&query)?).await?;
+                    context.chain().smart(&context.address(&contract)?, &json_message(&query)?).await?;
                 Ok(Output::new(json!({"data": response}), format!("{response:#}")))
             }
             Self::Raw { contract, key, encoding } => {
-                let value = chain.raw(&context.address(&contract)?, &encoding.decode(&key)?).await?;
+                let value =
+                    context.chain().raw(&context.address(&contract)?, &encoding.decode(&key)?).await?;
                 if value.is_empty() {
                     return Err(
                         Error::NotFound(format!("contract {contract} has no value for key {key:?}")).into()
@@ -149,7 +149,7 @@ impl ContractState {
                 Ok(Output::new(json!({"data": BASE64_STANDARD.encode(&value)}), readable(&value)))
             }
             Self::All { contract } => {
-                let models = chain.contract_state(&context.address(&contract)?).await?;
+                let models = context.chain().contract_state(&context.address(&contract)?).await?;
                 let rows = models.iter().map(|model| [readable(&model.key), readable(&model.value)]);
                 let table = list(&["key", "value"], rows);
                 let json: Vec<Value> = models

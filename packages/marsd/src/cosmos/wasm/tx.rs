@@ -121,7 +121,6 @@ impl InstanceArgs {
 
 impl Wasm {
     pub async fn run(self, context: &Context) -> Outcome {
-        let chain = context.chain()?;
         let (Self::Store { tx, .. }
         | Self::Instantiate { tx, .. }
         | Self::Instantiate2 { tx, .. }
@@ -165,7 +164,7 @@ impl Wasm {
                 Draft::of(vec![message::set_admin(sender, &context.address(contract)?, admin.as_deref())])
             }
         };
-        submit(context, chain, tx, draft).await
+        submit(context, tx, draft).await
     }
 }
 

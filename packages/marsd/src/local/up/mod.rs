@@ -254,7 +254,7 @@ impl<'a, C: Console> Setup<'a, C> {
         let ready = Ready {
             invoice: self.invoice(&url).await,
             chain: chain.announcement(),
-            network: context.network()?,
+            network: context.network_file()?,
             app: url,
             home: &self.home,
             prices: &self.prices,
@@ -262,7 +262,7 @@ impl<'a, C: Console> Setup<'a, C> {
             notes: notes::notes(&context).await,
             took: self.started.elapsed(),
         };
-        let content = json_of(context.network()?)?;
+        let content = json_of(context.network_file()?)?;
         let _ready =
             self.up.ready_file.as_deref().map(|path| ReadyFile::write(path, &content)).transpose()?;
         ready.output().print_line(self.user.style()).map_err(Failure::internal)?;

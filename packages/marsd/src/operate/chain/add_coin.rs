@@ -19,7 +19,7 @@ use crate::output::table::fields;
 
 impl AddCoin {
     pub async fn run(self, context: &Context) -> Outcome {
-        let mut network = context.network()?.clone();
+        let mut network = context.network_file()?.clone();
         let path = format!("{TRANSFER_PORT}/{}/{}", self.channel, self.denom);
         let denom = voucher(&path);
         let replaced = self.remove_misspelled(&mut network, &path);
@@ -101,15 +101,15 @@ impl AddCoin {
 
     /// The channel's id on the other chain. Fails unless it is open and leads to the expected chain.
     async fn other_end(&self, context: &Context) -> Result<String, Failure> {
-        let (chain, id) = (context.chain()?, &self.channel);
-        context.checked_status(&chain).await?;
-        let channels = chain.ibc_channels().await?;
+        let id = &self.channel;
+        context.checked_status().await?;
+        let channels = context.chain().ibc_channels().await?;
         let other_end = channels
             .into_iter()
             .find(|one| one.port_id == TRANSFER_PORT && one.channel_id == *id && one.state() == "open")
             .and_then(|channel| channel.counterparty)
             .ok_or_else(|| Error::NotFound(format!("the chain has no open transfer channel {id}")))?;
-        let client = chain.ibc_client(TRANSFER_PORT, id).await?;
+        let client = context.chain().ibc_client(TRANSFER_PORT, id).await?;
         if client.chain_id != self.origin_id {
             return Err(Failure::usage(format!(
                 "{id} leads to {:?}, not {}",

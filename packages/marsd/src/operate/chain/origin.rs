@@ -4,7 +4,7 @@ use std::path::Path;
 
 use mars_client::interchain::erc20;
 use mars_client::io::json;
-use mars_client::network::{Asset, Mars, Network};
+use mars_client::network::{Asset, Network, Settings};
 use serde::Deserialize;
 use serde_json::Map;
 
@@ -85,7 +85,7 @@ impl AddCoin {
                 listed.base
             )));
         }
-        let mut origin = Network { assets: earlier.to_vec(), mars: Mars::default(), ..described };
+        let mut origin = Network { assets: earlier.to_vec(), mars: Settings::default(), ..described };
         origin.other.retain(|field, _| KEPT.contains(&field.as_str()));
         let fee = origin.fees.fee_tokens.first().map(|token| token.denom.clone());
         for asset in

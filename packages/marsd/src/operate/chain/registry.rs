@@ -20,7 +20,7 @@ use crate::output::Output;
 use crate::output::table::fields;
 
 pub async fn run(context: &Context, out: &Path) -> Outcome {
-    let network = context.network()?;
+    let network = context.network_file()?;
     let name =
         network.chain_name.as_ref().ok_or_else(|| Failure::config("the network file has no chain_name"))?;
     // The registry keeps test networks one folder deeper.

@@ -5,14 +5,14 @@ use std::path::PathBuf;
 use std::thread;
 
 use clap::Args;
-use mars_client::chain::{Chain, Status};
+use mars_client::chain::Status;
 use mars_client::deploy::{ApplyOptions, Deployment, Event, Plan, Upload, is_for_tests};
 use mars_client::io::atomic_file;
 use mars_client::io::json::json_of;
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::{FeeChoice, Signer};
-use mars_client::{AccountId, Error};
+use mars_client::{AccountId, Error, Mars};
 use mars_deploy::test_accounts;
 use mars_format::figures::utc;
 
@@ -80,9 +80,8 @@ impl Deploy {
         report: &Report<'_>,
         announce: impl FnOnce(&[Upload]),
     ) -> Result<(Comparison, Network), Failure> {
-        let chain = context.chain()?;
-        let Planned { mut plan, mut comparison, status, flags } = self.plan(context, &chain).await?;
-        let mut network = context.network()?.clone();
+        let Planned { mut plan, mut comparison, status, flags } = self.plan(context).await?;
+        let mut network = context.network_file()?.clone();
         if self.flags.dry_run {
             return Ok((comparison, network));
         }
@@ -91,8 +90,8 @@ impl Deploy {
             network = record(context, &plan)?;
         } else {
             let options = flags.options(context)?;
-            let signer = self.signer(context, chain.clone(), &status.chain_id, &plan, &options.fee)?;
-            plan.require_current(&chain).await?;
+            let signer = self.signer(context, &status.chain_id, &plan, &options.fee)?;
+            plan.require_current(context.chain()).await?;
             announce(plan.uploads());
             let apply =
                 ApplyOptions { signer: &signer, options: &options, limit: self.flags.timeout, report };
@@ -104,18 +103,17 @@ impl Deploy {
 
     /// Prints the next transaction, or nothing if the deployer is done.
     async fn generate(&self, context: &Context) -> Outcome {
-        let chain = context.chain()?;
-        let Planned { plan, mut comparison, flags, .. } = self.plan(context, &chain).await?;
+        let Planned { plan, mut comparison, flags, .. } = self.plan(context).await?;
         self.preflight(context, &plan, &comparison)?;
         let network =
-            if plan.is_instantiated() { record(context, &plan)? } else { context.network()?.clone() };
+            if plan.is_instantiated() { record(context, &plan)? } else { context.network_file()?.clone() };
         let Some(next) = plan.next_transaction(context.now().await?)? else {
             comparison.proposal = self.write_proposal(context, &plan)?;
             context.say(format!("{}\nThere is nothing left to sign.", comparison.applied(&network)?.text()));
             return Ok(Output::nothing());
         };
         let deployer = account(context, plan.deployer())?;
-        print_tx(&flags.unsigned(context, chain, deployer, &next.messages).await?)?;
+        print_tx(&flags.unsigned(context, deployer, &next.messages).await?)?;
         context.say(table(&next.steps));
         let (steps, all) = (next.steps.len(), comparison.steps.len());
         context.say(format!(
@@ -131,24 +129,24 @@ impl Deploy {
     }
 
     /// Compares the file with the chain.
-    async fn plan(&self, context: &Context, chain: &Chain) -> Result<Planned, Failure> {
+    async fn plan(&self, context: &Context) -> Result<Planned, Failure> {
         let file = Deployment::load(&self.file)?;
-        let network = context.network()?;
+        let network = context.network_file()?;
         let deployer = file.deployer.as_str();
         let from = self.from.as_deref().map(|from| context.address(from)).transpose()?;
         let from = from.as_deref().unwrap_or(deployer);
         if deployer.parse::<AccountId>().is_ok() && !deployer.eq_ignore_ascii_case(from) {
             return Err(Failure::usage(format!("--from is {from}, but the file's deployer is {deployer}")));
         }
-        let status = context.checked_status(chain).await?;
+        let status = context.checked_status().await?;
         let accounts = |name: &str| match context.address(if name == deployer { from } else { name }) {
             Ok(address) => test_accounts::require_unpublished(network, name, &address).map(|()| address),
             Err(Failure::Client(error)) => Err(*error),
             Err(_) => Err(Error::Config(format!("{name:?} is not an account"))),
         };
         let plan = match self.new_contracts {
-            true => file.plan_new_contracts(chain, network, &accounts).await?,
-            false => file.plan(chain, network, &accounts).await?,
+            true => file.plan_new_contracts(context, &accounts).await?,
+            false => file.plan(context, &accounts).await?,
         };
         for address in plan.written_addresses() {
             test_accounts::require_unpublished(network, address, address)?;
@@ -156,15 +154,16 @@ impl Deploy {
         for warning in plan.warnings() {
             context.say(format!("warning: {warning}"));
         }
-        let flags = self.paying_flags(network, chain, &plan).await?;
+        let flags = self.paying_flags(context, &plan).await?;
         let own_fee = match self.flags.fee_granter {
             Some(_) => FeeChoice::Coins(vec![]),
             None => flags.options(context)?.fee,
         };
-        let missing_funds = plan.missing_funds(chain, &network.assets, &own_fee).await?;
+        let missing_funds = plan.missing_funds(context.chain(), &network.assets, &own_fee).await?;
         if missing_funds.is_empty() && self.simulates_uploads(network) {
             let deployer = account(context, plan.deployer())?;
-            plan.simulate_uploads(&Signer::for_address(chain.clone(), &status.chain_id, deployer)).await?;
+            plan.simulate_uploads(&Signer::for_address(context.chain().clone(), &status.chain_id, deployer))
+                .await?;
         }
         let (steps, left, warnings) = (plan.steps(), plan.left(), plan.warnings().to_vec());
         let comparison = Comparison { steps, left, missing_funds, warnings, proposal: None };
@@ -187,7 +186,7 @@ impl Deploy {
                 hint: "nothing was sent; --dry-run shows the whole plan".into(),
             });
         }
-        if self.simulates_uploads(context.network()?) {
+        if self.simulates_uploads(context.network_file()?) {
             return Ok(());
         }
         thread::scope(|scope| {
@@ -205,16 +204,17 @@ impl Deploy {
     }
 
     /// Chooses the first fee coin that the deployer can spend, unless the user has chosen how to pay.
-    async fn paying_flags(&self, network: &Network, chain: &Chain, plan: &Plan) -> Result<TxFlags, Failure> {
+    async fn paying_flags(&self, mars: &Mars, plan: &Plan) -> Result<TxFlags, Failure> {
         let flags = self.flags.clone();
         if flags.fees.is_some() || flags.gas_prices.is_some() {
             return Ok(flags);
         }
-        for token in &network.fees.fee_tokens {
+        for token in &mars.network().fees.fee_tokens {
             if let Ok(price) = token.gas_price()
-                && (flags.fee_granter.is_some() || !plan.spendable(chain, &token.denom).await?.is_zero())
+                && (flags.fee_granter.is_some()
+                    || !plan.spendable(mars.chain(), &token.denom).await?.is_zero())
             {
-                return Ok(TxFlags { gas_prices: Some(chain.gas_price(price).await?), ..flags });
+                return Ok(TxFlags { gas_prices: Some(mars.chain().gas_price(price).await?), ..flags });
             }
         }
         Ok(flags)
@@ -224,7 +224,6 @@ impl Deploy {
     fn signer(
         &self,
         context: &Context,
-        chain: Chain,
         chain_id: &str,
         plan: &Plan,
         fee: &FeeChoice,
@@ -241,7 +240,7 @@ impl Deploy {
         } else {
             context.say(steps);
         }
-        Ok(context.signer(chain, chain_id, &key)?.with_fee_granter(self.flags.fee_granter(context)?))
+        Ok(context.signer(chain_id, &key)?.with_fee_granter(self.flags.fee_granter(context)?))
     }
 
     /// Writes a proposal for the changes that only the MarsDAO can make. Returns its path, or none if there
@@ -260,9 +259,9 @@ impl Deploy {
 
 /// Brings the network file up to date with contracts that exist already.
 fn record(context: &Context, plan: &Plan) -> Result<Network, Failure> {
-    let mut network = context.network()?.clone();
+    let mut network = context.network_file()?.clone();
     plan.record(&mut network)?;
-    if json_of(&network)? != json_of(context.network()?)? {
+    if json_of(&network)? != json_of(context.network_file()?)? {
         network.save(context.network_path())?;
     }
     Ok(network)

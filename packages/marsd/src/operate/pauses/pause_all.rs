@@ -4,21 +4,20 @@ use std::collections::BTreeMap;
 
 use clap::Args;
 use cosmwasm_std::{CosmosMsg, WasmMsg, from_json};
-use mars_client::chain::{Chain, Included};
-use mars_client::contracts::{older, pools};
+use mars_client::chain::Included;
 use mars_client::network::names::{FIXED_INCOME, HYPERLANE, ORACLE, SWAP};
+use mars_client::protocol::{older, pools};
 use mars_client::tx::message;
 use mars_format::figures::{count, length};
-use mars_inspect::governance::open::open_proposals;
+use mars_format::refusal::Readable;
 use mars_inspect::switches::{self, Switch, until};
 use mars_types::events::Paused;
-use mars_types::fixed_income::{CollateralResponse, QueryMsg};
 use mars_types::governance::ProposalResponse;
 use serde::de::IgnoredAny;
 use serde_json::json;
 
 use super::reach;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::list;
@@ -45,22 +44,21 @@ impl PauseAll {
     /// nor renewed, because it would make the transaction fail. A broken contract fails the command, but only
     /// after the others are paused.
     pub async fn run(self, context: &Context) -> Outcome {
-        let chain = context.chain()?;
         let now = context.now().await?;
-        let (all, broken) = switches::readable(context, &chain).await?;
+        let (all, broken) = switches::readable(context).await?;
         for (contract, failure) in &broken {
             context
                 .warn(format!("{contract} is left out, because its pauses are unknown: {}", failure.text()));
         }
         if broken.iter().all(|(contract, _)| *contract != SWAP)
-            && let Err(failure) = mention_other_pools(context, &chain, &all).await
+            && let Err(failure) = mention_other_pools(context, &all).await
         {
             context.warn(format!("pools may be left out: {}", failure.text()));
         }
         let spared = if self.stop_liquidations || self.keep_prices {
             Ok(vec![])
         } else {
-            securing_loans(context, &chain).await
+            securing_loans(context).await
         };
         let spared = spared.unwrap_or_else(|failure| {
             context.warn(format!("this also pauses the prices that liquidations need: {}", failure.text()));
@@ -115,7 +113,7 @@ async fn mention_unpausing_proposals(context: &Context) {
         matches!(message, CosmosMsg::Wasm(WasmMsg::Execute { msg, .. })
             if from_json::<BTreeMap<String, IgnoredAny>>(msg).is_ok_and(|call| call.contains_key("unpause")))
     };
-    let open = open_proposals(context).await.unwrap_or_else(|failure| {
+    let open = context.governance().open().await.unwrap_or_else(|failure| {
         context.warn(format!("proposals that lift pauses were not checked: {}", failure.text()));
         vec![]
     });
@@ -127,13 +125,13 @@ async fn mention_unpausing_proposals(context: &Context) {
     }
 }
 
-async fn mention_other_pools(context: &Context, chain: &Chain, covered: &[Switch]) -> Result<(), Failure> {
+async fn mention_other_pools(context: &Context, covered: &[Switch]) -> Result<(), Failure> {
     let covered = covered.iter().filter(|switch| switch.contract == SWAP && switch.id.get("swap").is_some());
-    let swap = &context.network()?.contract(SWAP)?.address;
-    let all = pools::count(chain, swap).await?;
+    let swap = context.contract(SWAP)?;
+    let all = pools::count(context.chain(), swap).await?;
     let others = u64::from(all).saturating_sub(length(covered.count()));
     if others > 0 {
-        let needs_both = older::paused_pools_take_deposits(chain, swap).await?;
+        let needs_both = older::paused_pools_take_deposits(context.chain(), swap).await?;
         let switches = if needs_both { "for swap:POOL and provide:POOL" } else { "swap:POOL" };
         context.warn(format!(
             "this leaves out {} with a token that neither the network file nor the oracle lists; \
@@ -147,8 +145,7 @@ async fn mention_other_pools(context: &Context, chain: &Chain, covered: &[Switch
 /// Lifts every pause that the guardian can lift, except those of inbound transfers and returns.
 pub async fn unpause_all(context: &Context, tx: &TxArgs) -> Outcome {
     let (mut liftable, mut has_fixed) = (vec![], false);
-    for switch in switches::all(context, &context.chain()?).await?.into_iter().filter(|switch| switch.paused)
-    {
+    for switch in switches::all(context).await?.into_iter().filter(|switch| switch.paused) {
         let why = if switch.end().is_none() {
             has_fixed = true;
             "the guardian cannot lift it"
@@ -189,7 +186,7 @@ async fn send(context: &Context, tx: &TxArgs, action: &str, switches: &[Switch])
     let sender = tx.sender(context)?;
     let mut calls = vec![];
     for switch in reach::guarded_by(context, sender.as_ref(), switches).await? {
-        let contract = &context.network()?.contract(switch.contract)?.address;
+        let contract = context.contract(switch.contract)?;
         calls.push((switch, message::execute(sender.as_ref(), contract, &switch.message(action), vec![])?));
     }
     let broken = reach::drop_refused(context, &mut calls).await?;
@@ -203,16 +200,16 @@ async fn send(context: &Context, tx: &TxArgs, action: &str, switches: &[Switch])
         let table = list(&["paused", "until"], rows);
         Some(Output::new(pauses.into_iter().map(event::EventReceipt::into_json).collect(), table))
     });
-    let outcome = submit(context, context.chain()?, tx, Draft { messages, expected: None, receipt }).await;
+    let outcome = submit(context, tx, Draft { messages, expected: None, receipt }).await;
     with_problems(outcome, broken)
 }
 
 /// Keys of the assets that secure any debt.
-async fn securing_loans(context: &Context, chain: &Chain) -> Result<Vec<String>, Failure> {
-    if context.network()?.contract(FIXED_INCOME).is_err() {
+async fn securing_loans(context: &Context) -> Result<Vec<String>, Failure> {
+    if !context.has(FIXED_INCOME) {
         return Ok(vec![]);
     }
-    let listed: CollateralResponse = ask(context, chain, FIXED_INCOME, &QueryMsg::Collateral {}).await?;
+    let listed = context.loans().collateral().await?;
     Ok(listed
         .collateral
         .iter()

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use mars_client::contracts::guardian;
+use mars_client::protocol::guardian;
 use mars_client::tx::simulate_for_contract;
 use mars_client::{Any, Error};
 use mars_inspect::switches::Switch;
@@ -17,10 +17,10 @@ pub async fn guarded_by<'a>(
     sender: &str,
     switches: &'a [Switch],
 ) -> Result<Vec<&'a Switch>, Failure> {
-    let (chain, mut foreign) = (context.chain()?, vec![]);
+    let mut foreign = vec![];
     let contracts: BTreeSet<&str> = switches.iter().map(|switch| switch.contract).collect();
     for name in &contracts {
-        let found = guardian::query(&chain, &context.network()?.contract(name)?.address).await;
+        let found = guardian::query(context.chain(), context.contract(name)?).await;
         if found.is_ok_and(|guardian| guardian.is_none_or(|guardian| guardian.address != sender)) {
             foreign.push(*name);
         }
@@ -38,8 +38,7 @@ pub async fn guarded_by<'a>(
 /// Removes the messages that their contracts refuse, and returns the number of those contracts. If all are refused,
 /// the sender is at fault, so the chain decides.
 pub async fn drop_refused(context: &Context, calls: &mut Vec<(&Switch, Any)>) -> Result<usize, Failure> {
-    let chain = context.chain()?;
-    let refusal = async |messages: Vec<Any>| match simulate_for_contract(&chain, &messages).await {
+    let refusal = async |messages: Vec<Any>| match simulate_for_contract(context.chain(), &messages).await {
         Err(Error::Rejected(refused)) if refused.is_of_a_message() => Some(refused),
         _ => None,
     };

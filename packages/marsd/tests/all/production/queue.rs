@@ -1,7 +1,7 @@
 //! The keeper and the redemption queue. This scenario runs among the bad days.
 
 use mars_client::chain::Chain;
-use mars_client::contracts::queue::{Standstill, Waiting};
+use mars_client::protocol::queue::{Standstill, Waiting};
 use serde_json::json;
 use tokio::runtime::Runtime;
 

@@ -1,9 +1,9 @@
 //! A rehearsal runs code that is not part of a release only if its user agrees.
 
 use cosmwasm_std::CosmosMsg;
+use mars_client::Mars;
 use mars_client::network::Network;
 use mars_client::proto::cosmwasm::wasm::v1::MsgStoreCode;
-use mars_inspect::NetworkView;
 use mars_rehearsal::{Download, Replica};
 use prost::{Message, Name};
 use serde_json::Value;
@@ -51,8 +51,8 @@ fn unreleased_code_needs_an_answer_or_a_flag() {
 #[allow(deprecated, reason = "CosmosMsg::Any needs a feature")]
 fn a_proposal_cannot_upload_code_to_the_copy() {
     let network = Network::load(&Home::with_network().folder.path().join("network.json")).unwrap();
-    let view = NetworkView::new(Some(network), "network.json".into());
-    let mut copy = Replica::start(&view, "copy-1", &Download { height: 1, ..Download::default() }).unwrap();
+    let mars = Mars::open("network.json".into(), Some(network), None, None).unwrap();
+    let mut copy = Replica::start(&mars, "copy-1", &Download { height: 1, ..Download::default() }).unwrap();
     let store = MsgStoreCode { sender: MINTER.into(), wasm_byte_code: b"\0asm".into(), ..Default::default() };
     let store =
         CosmosMsg::Stargate { type_url: MsgStoreCode::type_url(), value: store.encode_to_vec().into() };

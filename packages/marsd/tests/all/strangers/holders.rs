@@ -3,7 +3,7 @@
 use cosmwasm_std::to_json_binary;
 use mars_client::AccountId;
 use mars_client::chain::Chain;
-use mars_client::contracts::invariants;
+use mars_client::protocol::invariants;
 use serde_json::json;
 use tokio::runtime::Runtime;
 
@@ -32,7 +32,12 @@ fn a_query_without_enough_gas_alerts_and_the_backing_is_still_checked() {
     let (network, runtime) = (mars.network(), Runtime::new().unwrap());
     mars.run("tx treasury redeem 50000USDM --queue --from minter");
     let check = |node: &str, name| {
-        runtime.block_on(invariants::bounded(&Chain::new(node).unwrap(), &network, name)).unwrap()
+        runtime
+            .block_on(invariants::bounded(
+                &mars_client::Mars::new(Chain::new(node).unwrap(), network.clone()),
+                name,
+            ))
+            .unwrap()
     };
     let (faulty, _) = faulty_node::start(&network);
     let watcher = watch(&mars, &["--node", &faulty]);

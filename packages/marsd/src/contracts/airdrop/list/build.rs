@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use mars_client::contracts::airdrop::{Published, Summary};
 use mars_client::io::atomic_file::{Batch, PUBLIC};
 use mars_client::io::text::quoted;
 use mars_client::network::amount::decimal_text;
 use mars_client::network::names::AIRDROP;
 use mars_client::proposal::{Action, Proposal};
+use mars_client::protocol::airdrop::{Published, Summary};
 use mars_client::table::Layout;
 use mars_client::tx::recipient::is_burn_address;
 use mars_format::figures::count;
@@ -31,13 +31,13 @@ impl Build {
             each.map(|each| of_token(context, &each, "xms")).transpose()?.map(|each| each.value.u128());
         let table =
             input::table(table, context.prefix(), Layout { each, unit, mark: decimal, ..Layout::default() })?;
-        let contracts = &context.network()?.mars.contracts;
+        let contracts = &context.network_file()?.mars.contracts;
         for account in table.entries.iter().map(|entry| entry.account.as_str()) {
             if is_burn_address(account) || contracts.values().any(|deployed| deployed.address == account) {
                 gift.holder(context, account)?;
             }
         }
-        let contract = &context.network()?.contract(AIRDROP)?.address;
+        let contract = context.contract(AIRDROP)?;
         let file = folder.join("proposal.toml");
         if !replace && (Published::exists(&folder) || file.exists()) {
             let new = Summary::of(contract, &label, &table.entries)?;

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{CosmosMsg, HexBinary, WasmMsg, from_json};
 use cw20::Cw20ExecuteMsg;
-use mars_client::contracts::airdrop::Summary;
+use mars_client::protocol::airdrop::Summary;
 use mars_types::airdrop::{Cw20HookMsg, ExecuteMsg};
 
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -48,7 +48,7 @@ impl Funding {
 #[cfg(test)]
 mod tests {
     use cosmwasm_std::{to_json_binary, wasm_execute};
-    use mars_client::contracts::airdrop::Entry;
+    use mars_client::protocol::airdrop::Entry;
 
     use super::*;
 

@@ -2,21 +2,20 @@
 
 use cosmwasm_std::HexBinary;
 use mars_client::Error;
-use mars_client::chain::Chain;
-use mars_client::contracts::airdrop::{Entry, Summary};
 use mars_client::io::text::quoted;
 use mars_client::network::names::DAO;
 use mars_client::proposal::{Simulated, dry_run};
+use mars_client::protocol::airdrop::{Entry, Summary};
+use mars_client::protocol::governance::is_open;
 use mars_format::figures::utc;
 use mars_format::refusal::refusal_text;
-use mars_inspect::governance::open::{is_open, open_proposals};
 use mars_types::airdrop::{self, CampaignResponse, ClaimedResponse, MAX_INDICES};
-use mars_types::governance::{ProposalResponse, QueryMsg};
+use mars_types::governance::ProposalResponse;
 use serde_json::json;
 
 use super::Verify;
 use super::funding::Funding;
-use crate::context::{Context, ask};
+use crate::context::Context;
 use crate::contracts::airdrop::campaigns::{campaigns, published};
 use crate::contracts::airdrop::show::{summary, xms};
 use crate::failure::{Failure, Outcome};
@@ -31,9 +30,9 @@ impl Verify {
             return summary(&list, [proofs, ("funding", "not checked".into())], []);
         }
         // At one height, because claims change both what is left and what is owed.
-        let chain = context.chain()?.pinned().await?;
-        let campaign = campaigns(context, &chain).await?.into_iter().find(|found| found.label == list.label);
-        let check = Check { context, chain, list: &list, entries: &entries };
+        let context = &context.pinned().await?;
+        let campaign = campaigns(context).await?.into_iter().find(|found| found.label == list.label);
+        let check = Check { context, list: &list, entries: &entries };
         let found = match (self.proposal, &campaign) {
             (Some(id), _) => vec![check.proposal(&check.load(id).await?, campaign.as_ref()).await?],
             (None, Some(campaign)) => vec![check.campaign(campaign).await?],
@@ -57,7 +56,7 @@ struct Funds {
 
 struct Check<'a> {
     context: &'a Context,
-    chain: Chain,
+
     list: &'a Summary,
     entries: &'a [Entry],
 }
@@ -66,7 +65,7 @@ impl Check<'_> {
     async fn campaign(&self, campaign: &CampaignResponse) -> Result<Funds> {
         self.same_list("the campaign", &campaign.root, campaign.leaves)?;
         let uxms = campaign.left.u128();
-        let has_ended = self.chain.status().await?.block_time >= campaign.end;
+        let has_ended = self.context.chain().status().await?.block_time >= campaign.end;
         // Once it has been swept or cancelled, it owes nothing.
         if !has_ended || uxms > 0 {
             covers("the campaign has", uxms, self.unclaimed(uxms).await?)?;
@@ -81,7 +80,7 @@ impl Check<'_> {
     /// Checks every proposal that would open the campaign, because any of them may pass.
     async fn open_proposals(&self) -> Result<Vec<Funds>> {
         let mut found = vec![];
-        for proposal in open_proposals(self.context).await? {
+        for proposal in self.context.governance().open().await? {
             if self.funding(&proposal)?.opens.is_some() {
                 found.push(self.proposal(&proposal, None).await?);
             }
@@ -127,8 +126,8 @@ impl Check<'_> {
         };
         covers(&format!("after {name} the campaign would have"), uxms, owed)?;
         // For example, the DAO may not have the XMS.
-        let dao = &self.context.network()?.contract(DAO)?.address;
-        let caveat = match dry_run(&self.context.chain()?, dao, &proposal.messages).await?.outcome {
+        let dao = self.context.contract(DAO)?;
+        let caveat = match dry_run(&self.context.chain(), dao, &proposal.messages).await?.outcome {
             Simulated::Fails(why) => {
                 let why = why.refusal().map_or_else(|| why.to_string(), |refusal| refusal_text(&refusal));
                 return refused(format!("matches the list, but would fail now: {why}"));
@@ -145,11 +144,11 @@ impl Check<'_> {
     }
 
     async fn load(&self, proposal: u64) -> Result<ProposalResponse> {
-        ask(self.context, &self.chain, DAO, &QueryMsg::Proposal { proposal }).await
+        Ok(self.context.governance().proposal(proposal).await?)
     }
 
     fn funding(&self, proposal: &ProposalResponse) -> Result<Funding> {
-        Ok(Funding::of(&proposal.messages, self.list, &self.context.network()?.contract("xms")?.address))
+        Ok(Funding::of(&proposal.messages, self.list, self.context.contract("xms")?))
     }
 
     fn same_list(&self, subject: &str, root: &HexBinary, leaves: u32) -> Result<()> {
@@ -172,7 +171,7 @@ impl Check<'_> {
             }
             let indices = indices.by_ref().take(entries.len()).collect();
             let query = airdrop::QueryMsg::Claimed { label: self.list.label.clone(), indices };
-            let ClaimedResponse { claimed } = self.chain.smart(&self.list.contract, &query).await?;
+            let ClaimedResponse { claimed } = self.context.chain().smart(&self.list.contract, &query).await?;
             let paid = entries.iter().zip(claimed).filter(|(_, claimed)| *claimed);
             owed = paid.fold(owed, |owed, (entry, _)| owed.saturating_sub(entry.amount));
         }

@@ -22,7 +22,7 @@ pub struct End<'a> {
 /// One file for each chain from which a listed coin comes, by its path. `root` leads to the registry's schemas.
 pub async fn files(context: &Context, name: &str, root: &str) -> Result<BTreeMap<String, Value>, Failure> {
     let mut channels = BTreeMap::new();
-    for (origin, channel) in context.network()?.assets.iter().filter_map(last_hop) {
+    for (origin, channel) in context.network_file()?.assets.iter().filter_map(last_hop) {
         if *channels.entry(origin).or_insert(channel) != channel {
             context.say_before_asking(format!(
                 "warning: add {channel}, a second channel to {origin}, to its _IBC file"
@@ -31,9 +31,8 @@ pub async fn files(context: &Context, name: &str, root: &str) -> Result<BTreeMap
     }
     let mut files = BTreeMap::new();
     for (origin, channel) in channels {
-        let chain = context.chain()?;
-        let chain_id = context.checked_status(&chain).await?.chain_id;
-        files.extend([file(root, ends(&chain, chain_id, [name, origin], channel).await?)]);
+        let chain_id = context.checked_status().await?.chain_id;
+        files.extend([file(root, ends(context.chain(), chain_id, [name, origin], channel).await?)]);
     }
     Ok(files)
 }
