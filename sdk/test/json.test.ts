@@ -52,5 +52,7 @@ test("the code that reads the chain has no other parser", () => {
     // Our own templates of queries.
     "app/src/proposal/settings.ts",
     "sdk/src/json.ts",
+    // It follows only the fixed paths of its table, and must refuse a deep memo, not take it for plain text.
+    "sdk/src/recipient/walk.ts",
   ]);
 });
