@@ -5,6 +5,7 @@ use reqwest::StatusCode;
 
 use crate::keyring::KeyringError;
 use crate::network::amount::AmountError;
+use crate::recipient::Risk;
 
 /// The result type of this crate.
 pub type Result<T, E = Error> = std::result::Result<T, E>;
@@ -217,6 +218,9 @@ pub enum Error {
         "transaction {txhash} was not included, but {other} has done the same in its place; if another program sent that one, this one's payment was not made"
     )]
     Lookalike { txhash: String, other: String },
+    /// A recipient would lose what it gets, so nothing was signed.
+    #[error("{0}")]
+    Recipient(Box<Risk>),
     /// A contract would reject a field of a message, so nothing was sent.
     #[error("{0}")]
     InvalidField(String),
@@ -243,9 +247,11 @@ impl Error {
             Self::Config(_) | Self::Keyring(_) => Kind::Config,
             Self::Unreachable { .. } | Self::Protocol { .. } => Kind::Unreachable,
             Self::NotFound(_) => Kind::NotFound,
-            Self::Rejected(_) | Self::Outdated { .. } | Self::NotIncluded { .. } | Self::InvalidField(_) => {
-                Kind::Rejected
-            }
+            Self::Rejected(_)
+            | Self::Outdated { .. }
+            | Self::NotIncluded { .. }
+            | Self::Recipient(_)
+            | Self::InvalidField(_) => Kind::Rejected,
             Self::Failed { .. } => Kind::Failed,
             Self::TimedOut { .. } | Self::Unconfirmed { .. } | Self::Lookalike { .. } => Kind::TimedOut,
         }

@@ -6,6 +6,7 @@ mod clock;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use mars_types::AssetUnchecked;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -150,6 +151,11 @@ impl Mars {
     /// The address of the contract with this name in the network file.
     pub fn contract(&self, name: &str) -> Result<&str> {
         Ok(&self.network_file()?.contract(name)?.address)
+    }
+
+    /// The USDM token.
+    pub fn usdm(&self) -> Result<AssetUnchecked> {
+        self.contract("usdm").map(AssetUnchecked::cw20)
     }
 
     /// Whether the network has a contract with this name.

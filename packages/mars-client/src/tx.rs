@@ -7,7 +7,7 @@ pub mod authz;
 mod bidding;
 mod gas;
 pub mod message;
-pub mod recipient;
+
 pub mod wasm;
 
 use std::fs::{File, TryLockError};

@@ -2,7 +2,9 @@
 
 use cosmwasm_std::Uint128;
 use cw20::Expiration;
-use mars_client::protocol::value::Status;
+use mars_client::Mars;
+use mars_client::protocol::value::{LoanHealth, Risk, Status};
+use mars_types::AssetAmount;
 
 pub use mars_client::network::amount::{amount_text, decimal, grouped};
 
@@ -97,6 +99,42 @@ pub fn expiration(expires: Expiration) -> String {
 /// A day, like `2027-06-01`.
 pub fn day(date: u64) -> String {
     utc(date).split(' ').next().unwrap_or_default().into()
+}
+
+/// Formats uusdm.
+pub fn usdm(micro: Uint128) -> String {
+    format!("{} USDM", decimal(micro, 6))
+}
+
+/// µUSD as dollars, if there is a price.
+pub fn dollars(value: Option<Uint128>) -> String {
+    value.map_or("no price".into(), usd)
+}
+
+/// Basis points that may be negative or unknown, as percent.
+pub fn points(points: Option<i64>) -> String {
+    let Some(points) = points else { return "unknown".into() };
+    format!("{}{} %", if points < 0 { "-" } else { "" }, decimal(points.unsigned_abs().into(), 2))
+}
+
+/// Like `5 USDC + 2 XMS`.
+pub fn amounts(mars: &Mars, all: &[AssetAmount]) -> String {
+    all.iter().map(|each| mars.show_amount(&each.asset, each.amount)).collect::<Vec<_>>().join(" + ")
+}
+
+/// A loan's health, like `1.42`, or `0.95 (price paused)`.
+pub fn health_ratio(health: &LoanHealth) -> String {
+    let ratio = health.health.map(|bps| decimal(bps / Uint128::new(100), 2));
+    match (ratio, health.status) {
+        (None, _) if health.risk == Risk::Safe => "no debt".into(),
+        (None, _) => "unknown".into(),
+        (Some(ratio), Status::Current) => ratio,
+        (Some(ratio), status) => format!("{ratio} (price {})", price_status(status)),
+    }
+}
+
+pub fn liquidation_price(health: &LoanHealth) -> String {
+    health.liquidation_price.map_or("-".into(), |price| usd(price.atomics() / Uint128::new(10).pow(12)))
 }
 
 #[cfg(test)]

@@ -10,6 +10,4 @@ pub mod governance;
 pub mod oracle;
 pub mod payments;
 
-pub mod recipient;
-pub mod switches;
 pub mod treasury;

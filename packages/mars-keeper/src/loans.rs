@@ -81,7 +81,7 @@ pub async fn troubled(tick: Tick<'_>) -> Result<Vec<Troubled>> {
 
 /// Reads every loan that has debt.
 pub async fn debts(tick: Tick<'_>) -> Result<Vec<Debt>> {
-    let (contract, mut found) = (tick.contract(CONTRACT)?, vec![]);
+    let mut found = vec![];
     for date in tick.loans().maturities().await?.dates.iter().filter(|date| !date.debt.is_zero()) {
         let loans = tick.loans().with_debt(date.date).await?;
         found.extend(loans.into_iter().map(|loan| Debt { date: date.date, terms: date.terms, loan }));

@@ -17,11 +17,11 @@ use mars_client::proto::cosmwasm::wasm::v1::{
     QueryPinnedCodesRequest, QueryPinnedCodesResponse,
 };
 use mars_client::protocol::pools::{self, Selection};
+use mars_client::recipient::CONTRACT_ADDRESS_BYTES;
 use mars_client::tx::wasm;
 use mars_client::{AccountId, Error, Mars};
 use mars_deploy::releases::Released;
 use mars_format::figures::{count, length};
-use mars_inspect::recipient::CONTRACT_ADDRESS_BYTES;
 use mars_node::proto::{ContractInfo, QueryContractInfoResponse};
 use mars_types::oracle;
 use mars_types::swap::{PoolResponse, QueryMsg};

@@ -1,10 +1,10 @@
 //! Lists a proposal's payments, and finds those that may reach nobody.
 
 use mars_client::chain::{self, Chain};
+use mars_client::recipient::{Check, Recipient, Role};
 use mars_client::statement::Payment;
 use mars_client::{Error, Mars};
 use mars_inspect::payments;
-use mars_inspect::recipient::lost_in_proposal;
 use mars_node::Event;
 
 use crate::download::{self, Download};
@@ -38,6 +38,7 @@ pub async fn check(
     sent: &[Sent],
 ) -> Result<(), Error> {
     let (mars, mut addresses) = (&replica.mars, download.named.clone());
+    let check = Check::new(mars.network());
     for Sent { events, .. } in sent {
         let was_called =
             |address| events.iter().any(|event| attribute(event, "_contract_address") == Some(address));
@@ -46,9 +47,10 @@ pub async fn check(
             let Some(payee) = payment.to.as_deref() else { continue };
             addresses
                 .extend(mars_node::address::decode_account(mars.prefix(), payee).ok().map(|_| payee.into()));
-            if let Some(contract) = lost_in_proposal(mars, payee).filter(|_| !was_called(payee)) {
-                let text = format!("it is lost, because {contract} credits nobody for a plain transfer");
-                report.warnings.push(Finding::new(payments::text(mars, payment), text));
+            if let Some(risk) =
+                check.known_risk(&Recipient::new(Role::Payee, payee)).filter(|_| !was_called(payee))
+            {
+                report.warnings.push(Finding::new(payments::text(mars, payment), risk.to_string()));
             }
         }
         report.payments.extend(paid);

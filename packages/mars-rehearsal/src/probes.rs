@@ -62,7 +62,7 @@ pub struct Probes<'a> {
 impl Probes<'_> {
     pub async fn run(mut self) -> Result<(), Error> {
         self.treasury().await?;
-        let network = self.replica.mars.network_file()?;
+
         // If they cannot be listed, their readings are missing, which is a warning too.
         for pool in pools::known(&self.replica.mars, &[]).await.unwrap_or_default() {
             self.pool(&pool)?;
@@ -98,7 +98,6 @@ impl Probes<'_> {
     /// Only a new maturity gets the present parameters. If all are open, this borrows at the largest, and then waits
     /// for the next.
     async fn loans(&mut self) -> Result<(), Error> {
-        let contract = self.replica.address(FIXED_INCOME)?;
         let mut dates = self.replica.mars.loans().maturities().await?;
         let largest = dates
             .dates

@@ -5,6 +5,7 @@
 
 mod fee;
 mod funding;
+mod funds;
 mod payouts;
 mod price_limit;
 mod top_ups;
@@ -20,6 +21,7 @@ use mars_types::token::{ExecuteMsg, QueryMsg};
 use serde_json::Value;
 
 pub use self::fee::Affordable;
+pub use self::funds::Funds;
 pub use self::price_limit::max_gas_price;
 use crate::chain::Chain;
 use crate::network::{Asset, Network};

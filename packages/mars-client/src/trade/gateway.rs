@@ -5,8 +5,8 @@ use mars_types::gateway::Action;
 use mars_types::{AssetAmount, AssetUnchecked};
 
 use super::limit::MAX_UNASKED_SLIPPAGE;
-use super::payment::{Sources, mint_with_margin, plus_slippage};
-use super::{Comparison, Offer, Quote, SwapQuote, Way, quote_swap, rank, survey, token, trusted};
+use super::payment::{Sources, mint_with_margin};
+use super::{Comparison, Offer, Quote, SwapQuote, Way, above, quote_swap, rank, survey, token, trusted};
 use crate::checkout::invoice::SignedInvoice;
 use crate::network::amount::Amount;
 use crate::network::{self, Network};
@@ -93,7 +93,7 @@ pub async fn compare_gateway_payments(
     let asset = AssetUnchecked::from(coin);
     let Sources { mut mint, mut swap } = Sources::smallest(mars, &asset, due).await?;
     if let Some(least) = mint.as_mut().and_then(|mint| mint.receipt.as_mut())
-        && let Some(more) = mint_with_margin(mars, &asset, plus_slippage(least.amount, slippage)).await?
+        && let Some(more) = mint_with_margin(mars, &asset, above(least.amount, slippage)).await?
     {
         *least = more;
     }
@@ -103,7 +103,7 @@ pub async fn compare_gateway_payments(
     if can_mint && margin < slippage {
         swap = None;
     } else if let Some(least) = swap.as_ref().and_then(SwapQuote::deal) {
-        let sent = Goal::Sell(plus_slippage(least.pays.amount, margin).u128());
+        let sent = Goal::Sell(above(least.pays.amount, margin).u128());
         swap = quote_swap(mars, &asset, &token(mars.network(), "usdm")?.into(), sent).await?;
         // Without a margin, rounding can leave the swap short of the invoice.
         swap =

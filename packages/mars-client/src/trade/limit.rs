@@ -50,7 +50,7 @@ pub struct Limits {
 
 /// Why no quote was chosen. Figures are in basis points.
 #[derive(Debug, thiserror::Error)]
-pub enum Declined {
+pub enum NoQuote {
     #[error("the trade can lose {loss} basis points, and the maximum is {max_loss}")]
     PoorPrice { loss: i64, max_loss: i64, by_impact: bool },
     #[error("{0}")]
@@ -104,27 +104,27 @@ impl Limits {
         self.on_loss(default, is_swap && is_best)
     }
 
-    fn check(&self, loss: i64, impact: Option<i64>, max_loss: Option<i64>) -> Result<(), Declined> {
+    fn check(&self, loss: i64, impact: Option<i64>, max_loss: Option<i64>) -> Result<(), NoQuote> {
         match (impact.zip(self.max_impact), max_loss) {
             (Some((impact, max_impact)), _) if impact > max_impact => {
-                Err(Declined::Impact { impact, max_impact })
+                Err(NoQuote::Impact { impact, max_impact })
             }
             (_, Some(max_loss)) if loss > max_loss => {
-                Err(Declined::PoorPrice { loss, max_loss, by_impact: impact == Some(loss) })
+                Err(NoQuote::PoorPrice { loss, max_loss, by_impact: impact == Some(loss) })
             }
             _ => Ok(()),
         }
     }
 
     /// Applies a swap's limits to a trade with one pool.
-    pub fn check_pool(&self, trade: PoolLoss) -> Result<(), Declined> {
+    pub fn check_pool(&self, trade: PoolLoss) -> Result<(), NoQuote> {
         self.check(trade.loss(), trade.impact, self.on_loss(MAX_LOSS, true))
     }
 
     /// The least of the `quoted` output that keeps such a trade within its limit. Raise the user's minimum to this.
     pub fn pool_floor(&self, trade: PoolLoss, quoted: Uint128) -> Uint128 {
         let slippage = self.max_slippage(trade.distance.unwrap_or(trade.loss()), true);
-        slippage.map(|it| quoted.mul_floor(Decimal::one().saturating_sub(it))).unwrap_or_default()
+        slippage.map(|it| super::below(quoted, it)).unwrap_or_default()
     }
 
     /// The minimums that keep a quote within its limit. Raise the user's own to these.
@@ -172,7 +172,7 @@ impl Comparison {
     }
 
     /// The best quote that passes its limits. If none does, the error is about the best.
-    pub fn within(&self, limits: &Limits) -> Result<&Quote, Declined> {
+    pub fn within(&self, limits: &Limits) -> Result<&Quote, NoQuote> {
         let mut declined = None;
         for quote in self.preferred(limits) {
             match limits.check(quote.loss(), quote.offer.impact, limits.on_quote(self, quote)) {
@@ -181,8 +181,8 @@ impl Comparison {
             }
         }
         let mut asked = self.unavailable.iter().filter(|each| limits.way.is_none_or(|way| each.way == way));
-        let refused = asked.find_map(|each| Some(Declined::Refused(Box::new(each.refusal.clone()?))));
-        Err(declined.or(refused).unwrap_or(Declined::NoWay))
+        let refused = asked.find_map(|each| Some(NoQuote::Refused(Box::new(each.refusal.clone()?))));
+        Err(declined.or(refused).unwrap_or(NoQuote::NoWay))
     }
 
     /// The quote of `way`, or else all that mainly pay the wanted asset, the best first.
@@ -191,7 +191,7 @@ impl Comparison {
     }
 
     /// The best quote within the default limits of a trade.
-    pub fn best(&self) -> Result<&Quote, Declined> {
+    pub fn best(&self) -> Result<&Quote, NoQuote> {
         self.within(&Limits::of(Purpose::Trade))
     }
 
@@ -344,8 +344,8 @@ mod tests {
                 let own = limits.min_out.unwrap_or(quote.floors(slippage)[0].least);
                 format!("{} {}", quote.offer.way, own.max(limits.order_floor(quote)))
             }
-            Err(Declined::PoorPrice { max_loss, .. }) => format!("loss above {max_loss}"),
-            Err(Declined::Impact { max_impact, .. }) => format!("impact above {max_impact}"),
+            Err(NoQuote::PoorPrice { max_loss, .. }) => format!("loss above {max_loss}"),
+            Err(NoQuote::Impact { max_impact, .. }) => format!("impact above {max_impact}"),
             Err(other) => other.to_string(),
         }
     }

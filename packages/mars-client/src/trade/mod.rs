@@ -4,6 +4,7 @@
 //! [`Order::execute`] makes the message. Gateway orders and payments of invoices have comparisons of their own, from
 //! which [`Comparison::within`] chooses by the same rule.
 
+mod checks;
 mod gateway;
 mod limit;
 mod offer;
@@ -22,14 +23,15 @@ use cosmwasm_std::{Addr, Uint128};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, Simulation};
 use serde::Serialize;
 
+pub use self::checks::{Priced, report};
 pub use self::gateway::{compare_gateway_payments, compare_orders, order_action, payment_action};
-pub use self::limit::{Declined, Limits, MAX_LOSS, PoolLoss, Purpose, WARN_LOSS};
+pub use self::limit::{Limits, MAX_LOSS, NoQuote, PoolLoss, Purpose, WARN_LOSS};
 pub use self::offer::{Coverage, Deal, Offer};
 pub use self::order::Order;
 pub use self::payment::{compare_payments, with_margin};
 pub use self::pools::{SwapQuote, deposit_loss, points, quote_swap, withdrawal_loss};
 use self::route::Goal;
-pub use self::slippage::{Shortfall, floors};
+pub use self::slippage::{Shortfall, above, below, floors};
 pub use self::value::{Quote, Warning, rank};
 use crate::chain::Chain;
 use crate::network::amount::Amount;

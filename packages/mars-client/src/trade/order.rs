@@ -5,9 +5,11 @@ use cosmwasm_std::{Decimal, Uint128};
 use mars_types::AssetUnchecked;
 use mars_types::swap::{self, Hop};
 use mars_types::treasury::{self, AssetFloor, BasketTerms};
+use serde::Serialize;
 
 use super::{Quote, Way};
 use crate::network::Network;
+use crate::recipient::{self, Check};
 use crate::tx::message;
 use crate::{Error, Result};
 
@@ -23,11 +25,13 @@ pub struct Order<'a> {
     pub recipient: Option<String>,
     /// The account that earns rewards for a swap.
     pub miner: Option<String>,
+    /// Accepts a recipient or a miner [at which the output is lost](crate::recipient).
+    pub gift: bool,
 }
 
 impl<'a> Order<'a> {
     pub fn new(network: &'a Network, sender: &str, deadline: u64) -> Self {
-        Self { network, sender: sender.into(), deadline, recipient: None, miner: None }
+        Self { network, sender: sender.into(), deadline, recipient: None, miner: None, gift: false }
     }
 
     /// Executes a quote, with the minimums of [`Quote::floors`].
@@ -48,9 +52,9 @@ impl<'a> Order<'a> {
 
     /// Mints USDM with an asset that the treasury accepts.
     pub fn mint(self, asset: &AssetUnchecked, amount: Uint128, min_out: Uint128) -> Result<Any> {
-        let Self { network, sender, deadline, recipient, .. } = self;
+        let Self { deadline, recipient, .. } = self.clone();
         let msg = treasury::Cw20HookMsg::Mint { min_out, deadline, recipient };
-        message::pay(&sender, &network.contract("treasury")?.address, asset, amount, &msg)
+        self.pay("treasury", asset, amount, &msg)
     }
 
     /// Redeems USDM for XMS. With `queue`, any amount over the budgets is queued. `min_out` is for the whole amount.
@@ -74,9 +78,9 @@ impl<'a> Order<'a> {
         route: Vec<Hop>,
         min_out: Uint128,
     ) -> Result<Any> {
-        let Self { network, sender, deadline, recipient, miner } = self;
+        let Self { deadline, recipient, miner, .. } = self.clone();
         let msg = swap::Cw20HookMsg::Swap { route, min_out, deadline, recipient, miner };
-        message::pay(&sender, &network.contract("swap")?.address, asset, amount, &msg)
+        self.pay("swap", asset, amount, &msg)
     }
 
     /// Swaps for an exact amount. What is left of `max_in` is refunded.
@@ -87,13 +91,27 @@ impl<'a> Order<'a> {
         route: Vec<Hop>,
         amount_out: Uint128,
     ) -> Result<Any> {
-        let Self { network, sender, deadline, recipient, miner } = self;
+        let Self { deadline, recipient, miner, .. } = self.clone();
         let msg = swap::Cw20HookMsg::SwapExactOut { route, amount_out, deadline, recipient, miner };
-        message::pay(&sender, &network.contract("swap")?.address, asset, max_in, &msg)
+        self.pay("swap", asset, max_in, &msg)
     }
 
     fn burn(self, amount: Uint128, hook: &treasury::Cw20HookMsg) -> Result<Any> {
         let usdm = AssetUnchecked::cw20(&self.network.contract("usdm")?.address);
-        message::pay(&self.sender, &self.network.contract("treasury")?.address, &usdm, amount, hook)
+        self.pay("treasury", &usdm, amount, hook)
+    }
+
+    fn pay(
+        self,
+        contract: &str,
+        asset: &AssetUnchecked,
+        amount: Uint128,
+        msg: &impl Serialize,
+    ) -> Result<Any> {
+        let message =
+            message::pay(&self.sender, &self.network.contract(contract)?.address, asset, amount, msg)?;
+        let recipients = recipient::in_messages(self.network, std::slice::from_ref(&message));
+        Check::new(self.network).accepting(self.gift).require_safe_offline(&recipients)?;
+        Ok(message)
     }
 }

@@ -4,7 +4,9 @@ use cosmwasm_std::{Decimal, Uint128};
 use mars_types::treasury::{MintReceipt, QueryMsg};
 use mars_types::{AssetUnchecked, Simulation};
 
-use super::{Comparison, Deal, Quote, SwapQuote, Unavailable, Way, appraise, quote_swap, token, trusted};
+use super::{
+    Comparison, Deal, Quote, SwapQuote, Unavailable, Way, above, appraise, quote_swap, token, trusted,
+};
 use crate::trade::route::Goal;
 use crate::{Mars, Result};
 
@@ -59,16 +61,12 @@ pub async fn compare_payments(mars: &Mars, asset: &AssetUnchecked, due: Uint128)
 /// What to send for a quoted payment, so that it still succeeds if the price slips. It is at most `max`.
 pub async fn with_margin(mars: &Mars, quote: &Quote, slippage: Decimal, max: Uint128) -> Result<Uint128> {
     let cost = quote.pays.amount;
-    let amount = plus_slippage(cost, slippage).min(max);
+    let amount = above(cost, slippage).min(max);
     if quote.offer.way == Way::Swap || amount <= cost {
         return Ok(amount);
     }
     let mint = mint_with_margin(mars, &quote.pays.asset.clone().into(), amount).await?;
     Ok(mint.map_or(cost, |receipt| receipt.amount))
-}
-
-pub(super) fn plus_slippage(cost: Uint128, slippage: Decimal) -> Uint128 {
-    cost.checked_div_floor(Decimal::one().saturating_sub(slippage)).unwrap_or(Uint128::MAX)
 }
 
 /// None if the mint is better without its margin. The treasury keeps all that it is sent, so an asset that it values at

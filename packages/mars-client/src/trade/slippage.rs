@@ -42,10 +42,20 @@ pub fn floors(expected: &[AssetAmount], shortfall: Option<&Shortfall>, slippage:
         asset: asset.clone().into(),
         least: match shortfall.filter(|shortfall| shortfall.xms == *asset) {
             Some(shortfall) => shortfall.least(*amount, slippage),
-            None => amount.mul_floor(Decimal::one().saturating_sub(slippage)),
+            None => below(*amount, slippage),
         },
     };
     expected.iter().map(floor).collect()
+}
+
+/// `expected` less the slippage, rounded down.
+pub fn below(expected: Uint128, slippage: Decimal) -> Uint128 {
+    expected.mul_floor(Decimal::one().saturating_sub(slippage))
+}
+
+/// The amount that is `cost` after the slippage is deducted, rounded down.
+pub fn above(cost: Uint128, slippage: Decimal) -> Uint128 {
+    cost.checked_div_floor(Decimal::one().saturating_sub(slippage)).unwrap_or(Uint128::MAX)
 }
 
 #[cfg(test)]

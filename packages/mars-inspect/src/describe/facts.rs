@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cosmwasm_std::CosmosMsg;
 use mars_client::network::names::{HYPERLANE, PAYMENTS};
 use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
+use mars_client::recipient::{Check, Risk};
 use mars_client::{Error, Kind, Mars};
 use mars_types::hyperlane::{self, RouteTerms, RoutesResponse};
 use mars_types::payments::{Merchant, MerchantResponse, QueryMsg};
@@ -30,6 +31,10 @@ pub struct Facts {
     pub staked: BTreeMap<String, Option<AssetUnchecked>>,
     /// Contracts that earlier messages migrate.
     pub migrated: BTreeSet<String>,
+    /// The recipients that only the node shows to be tokens or other contracts, by address.
+    pub risks: BTreeMap<String, Risk>,
+    /// Those of the transaction's messages so far.
+    pub warnings: Vec<String>,
 }
 
 impl Facts {
@@ -40,6 +45,7 @@ impl Facts {
         messages: &[CosmosMsg],
         is_upcoming: bool,
     ) -> Result<(), Error> {
+        let check = Check::new(mars.network()).on(Some(mars.chain()));
         for draft in describe_all(mars, &mut Self::default(), messages) {
             for id in draft.code_ids {
                 if self.checksums.contains_key(&id) {
@@ -57,6 +63,9 @@ impl Facts {
             }
             if !is_upcoming {
                 continue;
+            }
+            for recipient in draft.recipients.iter().filter(|it| check.known_risk(it).is_none()) {
+                self.risks.extend(check.risk(recipient).await?.map(|risk| (recipient.address.clone(), risk)));
             }
             for query in draft.queries {
                 let Entry::Vacant(entry) = self.responses.entry(query) else { continue };

@@ -5,11 +5,12 @@ use std::{iter, mem};
 
 use cosmwasm_std::{BankMsg, Binary, Coin, CosmosMsg, WasmMsg};
 use mars_client::Mars;
-use mars_client::network::names::{HYPERLANE, INCENTIVES};
+use mars_client::network::names::{DAO, HYPERLANE};
 use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
 use mars_client::protocol::decode::{self, Decoded};
 use mars_client::protocol::listed_assets::is_lp_token;
 use mars_client::protocol::units::asset_beside;
+use mars_client::recipient::{self, Check};
 use mars_deploy::releases::{Released, VERSION};
 use mars_types::hyperlane::RouteTerms;
 use mars_types::{AssetUnchecked, Contract};
@@ -23,11 +24,14 @@ use super::text::{quoted, raw};
 use super::values::{NONE, all_params, coins, leaves, leaves_in, word};
 use super::{Description, Facts, Settings, omitted, routes};
 use crate::doctor::decimals::Declared;
-use crate::recipient::lost_in_proposal;
 
 pub fn describe_all(mars: &Mars, facts: &mut Facts, messages: &[CosmosMsg]) -> Vec<Description> {
     let mut writer = Writer { mars, facts, notes: Description::default() };
-    let describe = |message| Description { line: writer.message(message), ..mem::take(&mut writer.notes) };
+    let describe = |message| {
+        let line = writer.message(message);
+        writer.check_recipients(message);
+        Description { line, ..mem::take(&mut writer.notes) }
+    };
     messages.iter().map(describe).collect()
 }
 
@@ -47,7 +51,6 @@ impl Writer<'_> {
         };
         match message {
             CosmosMsg::Bank(BankMsg::Send { to_address, amount }) => {
-                self.check_payee(to_address);
                 format!("send {} to {}", coins(mars, amount), name(to_address))
             }
             CosmosMsg::Bank(BankMsg::Burn { amount }) => format!("burn {}", coins(mars, amount)),
@@ -111,22 +114,15 @@ impl Writer<'_> {
         old.map(|old| format!(", admin: {} → {}", name(&old), name(new))).unwrap_or_default()
     }
 
-    fn check_payee(&mut self, address: &str) {
-        let warning =
-            |contract| format!("what goes to {contract} is lost: it credits nobody for a plain transfer");
-        self.notes.warnings.extend(lost_in_proposal(self.mars, address).map(warning));
-    }
-
-    /// Checks the recipients in a call, at any depth.
-    fn check_payees(&mut self, value: &Value) {
-        for entry in value.as_array().into_iter().flatten() {
-            self.check_payees(entry);
-        }
-        for (name, field) in value.as_object().into_iter().flatten() {
-            match (name.as_str(), field.as_str()) {
-                ("recipient" | "payout" | "refund_to", Some(address)) => self.check_payee(address),
-                _ => self.check_payees(field),
-            }
+    /// Warns of each recipient that would lose what it gets, or may.
+    fn check_recipients(&mut self, message: &CosmosMsg) {
+        let (network, dao) = (self.mars.network(), self.mars.contract(DAO).unwrap_or_default());
+        let check = Check::new(network);
+        for recipient in recipient::in_proposal(network, dao, message) {
+            let risk =
+                check.known_risk(&recipient).or_else(|| self.facts.risks.get(&recipient.address).cloned());
+            self.notes.warnings.extend(risk.map(|risk| risk.to_string()));
+            self.notes.recipients.push(recipient);
         }
     }
 
@@ -246,11 +242,7 @@ impl Writer<'_> {
             return self.route(terms);
         }
         let body = call.as_object().and_then(|call| call.values().next()).unwrap_or(&Value::Null);
-        // Providing liquidity for the incentives contract stakes it.
-        let provided_for = call.pointer("/provide/recipient").and_then(Value::as_str);
-        if provided_for.is_none_or(|address| self.mars.name(address) != INCENTIVES) {
-            self.check_payees(body);
-        }
+
         self.check_decimals(contract, body);
         let shop = body
             .pointer("/invoice/merchant")
@@ -353,7 +345,7 @@ impl Writer<'_> {
             self.notes.warnings.extend(routes::warnings(old.as_ref(), &terms));
             before.extend(old.iter().flat_map(|old| routes::values(self.mars, old)));
         }
-        self.check_payee(&terms.fee_recipient);
+
         let changes = self.changes(HYPERLANE, "set_route", &before, &routes::values(self.mars, &terms));
         let text = format!("set_route to {}: {changes}", word(self.mars, &terms.name));
         self.notes.routes.push(terms);

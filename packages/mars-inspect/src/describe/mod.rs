@@ -29,6 +29,7 @@ use std::fmt;
 use cosmwasm_std::CosmosMsg;
 use mars_client::protocol::decode::UnknownField;
 use mars_client::protocol::governance::is_open;
+use mars_client::recipient::Recipient;
 use mars_client::{Error, Mars};
 use mars_types::hyperlane::RouteTerms;
 
@@ -60,6 +61,7 @@ pub struct Description {
     code_ids: Vec<u64>,
     merchants: Vec<u32>,
     delegators: Vec<String>,
+    recipients: Vec<Recipient>,
 }
 
 impl fmt::Display for Description {
@@ -95,7 +97,9 @@ pub async fn message(mars: &Mars, facts: &mut Facts, message: CosmosMsg) -> Stri
     let message = [message];
     // A cosigner may be offline. The description then says what is unknown.
     let _ = facts.load(mars, &message, true).await;
-    describe_all(mars, facts, &message).iter().map(ToString::to_string).collect()
+    let described = describe_all(mars, facts, &message);
+    facts.warnings.extend(described.iter().flat_map(|it| it.warnings.clone()));
+    described.iter().map(ToString::to_string).collect()
 }
 
 /// Describes the messages of a submitted proposal.

@@ -23,9 +23,11 @@ use mars_client::chain::{Chain, Status};
 use mars_client::deploy::is_for_tests;
 use mars_client::network::{Api, Network};
 use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
+use mars_client::protocol::pauses::{Switch, switches};
 use mars_client::protocol::queue::Waiting;
 use mars_client::{Error, Mars};
 use mars_format::figures::{count, length, span};
+use mars_format::pauses::{paused_until, stopped_by};
 use mars_format::refusal::Readable;
 use mars_types::Contract;
 use mars_types::oracle::PricesResponse;
@@ -33,7 +35,6 @@ use mars_types::oracle::PricesResponse;
 use self::code::Deployed;
 use self::probe::{connect, cors, http, is_tls, not_probed};
 use crate::oracle::reports::{price_age, sources, why_no_price};
-use crate::switches::{self, Switch};
 
 /// The clients read the blocks of versions that start like these.
 const SUPPORTED_COMETBFT: [&str; 2] = ["0.38.", "1."];
@@ -333,7 +334,10 @@ impl Checkup {
             Ok(all) => {
                 let paused: Vec<&Switch> = all.iter().filter(|switch| switch.paused).collect();
                 for switch in &paused {
-                    self.record(switch.stops(mars), Err(format!("paused until {}", switch.until())));
+                    self.record(
+                        stopped_by(mars, switch),
+                        Err(format!("paused until {}", paused_until(switch))),
+                    );
                 }
                 if paused.is_empty() {
                     self.record(

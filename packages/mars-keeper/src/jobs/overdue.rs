@@ -18,7 +18,7 @@ pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
         return Ok(vec![]);
     }
     let ReserveResponse { reserve, .. } = tick.loans().reserve().await?;
-    let (contract, mut calls) = (tick.contract(CONTRACT)?, vec![]);
+    let mut calls = vec![];
     let dates = tick.loans().maturities().await?.dates;
     if let Some(short) = dates.iter().find(|date| !date.lost.is_zero())
         && reserve >= short.lost.min(MIN_COVER)

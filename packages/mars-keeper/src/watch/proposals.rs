@@ -30,7 +30,6 @@ pub struct Proposals {
 impl Proposals {
     /// An alert for each open proposal.
     pub async fn of_dao(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-        let dao = tick.contract("governance")?;
         let mut found = tick.governance().newest(self.first..u64::MAX, usize::MAX).await?;
         self.retain_open(&mut found, tick.now);
         let heavy = found.iter().filter(|summary| summary.heavy);

@@ -1,7 +1,7 @@
 //! What waits for an account in the launch contracts, the reward contracts and the bridges.
 
 use cosmwasm_std::Uint128;
-use mars_client::network::names::{BRIDGE, GENESIS, MEMBERSHIP, SALE};
+use mars_client::network::names::{BRIDGE, GENESIS, SALE};
 use mars_client::protocol::list::PAGE;
 use mars_client::trade::token;
 use mars_types::bridge::{self, OwedEntry, OwedResponse};
@@ -101,7 +101,6 @@ pub async fn trading_rewards(
 }
 
 pub async fn memberships(context: &Context, account: &str) -> Result<Vec<Membership>, Failure> {
-    let contract = context.contract(MEMBERSHIP)?;
     let tokens = context.membership().tokens_of(Some(account)).await?;
     // Each reward takes a request.
     let has_rewards = !tokens.is_empty()

@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
+use crate::output::Output;
 use crate::output::table::{fields, list};
-use crate::output::{Output, OutputFormat, say};
 
 #[derive(Debug, Subcommand)]
 pub enum Keys {
@@ -168,10 +168,7 @@ fn read_mnemonic() -> Result<Words, Failure> {
 fn show_list(context: &Context) -> Outcome {
     let keyring = context.keyring()?;
     for error in keyring.unreadable()? {
-        match context.globals.output {
-            OutputFormat::Text => say(format_args!("warning: {error}")),
-            OutputFormat::Json => say(json!({"warning": error.to_string()})),
-        }
+        context.warn(error);
     }
     let keys = keyring.list()?;
     let mut json = Vec::new();

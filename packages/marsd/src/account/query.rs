@@ -197,7 +197,6 @@ async fn tokens(context: &Context, account: &str, pools: &[PoolResponse]) -> Res
 
 /// The account's votes on active proposals, including those on which it can still vote.
 async fn votes(context: &Context, account: &str) -> Result<Vec<Vote>, Failure> {
-    let dao = context.contract(DAO)?;
     let proposals = context.governance().newest(1..u64::MAX, usize::MAX).await?;
     let mut votes = Vec::new();
     for entry in proposals.into_iter().filter(|entry| entry.status == Status::Active) {

@@ -6,7 +6,7 @@ use cosmwasm_std::{Coin, Uint128};
 use mars_client::io::json::json_of;
 use mars_client::protocol::delegations::{ChainStake, ProposalDeposit};
 use mars_client::protocol::loans::{Lending, OwnLoan};
-use mars_format::figures::{day, decimal, lp_text, utc};
+use mars_format::figures::{day, decimal, health_ratio, liquidation_price, lp_text, utc};
 use mars_types::fixed_income::DAY;
 use mars_types::governance::Choice;
 use mars_types::incentives::{MAX_DAYS, StakeResponse};
@@ -19,7 +19,6 @@ use serde_json::Value;
 
 use super::claims::{Membership, Raise, TradingReward};
 use crate::context::Context;
-use crate::contracts::notes::health::{liquidation_price, ratio};
 use crate::contracts::notes::show::yearly;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
@@ -176,7 +175,8 @@ impl Rows<'_> {
                 _ => format!("due {date}"),
             };
             self.add("debt", format!("-{}", self.usdm(loan.due)?), due);
-            let risk = format!("health {}, liquidation price {}", ratio(health), liquidation_price(health));
+            let risk =
+                format!("health {}, liquidation price {}", health_ratio(health), liquidation_price(health));
             self.add("collateral", collateral, risk);
         }
         Ok(())

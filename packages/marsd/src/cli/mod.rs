@@ -20,7 +20,7 @@ use crate::contracts::airdrop;
 use crate::contracts::membership::drop;
 use crate::contracts::payments::invoice;
 use crate::cosmos::{status, wasm};
-use crate::failure::{Outcome, explain};
+use crate::failure::{Failure, Outcome, explain};
 use crate::local::{app, dev, start, up};
 use crate::operate::{chain, deploy, doctor, keeper, network};
 use crate::output::Output;
@@ -153,7 +153,7 @@ pub enum Command {
 pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
     // Created only when needed, because some commands work without a home directory and network file.
     let context = || Context::new(cli.globals.clone()).map(|context| used.get_or_init(|| context));
-    match cli.command {
+    let outcome = match cli.command {
         Command::Up(up) => up.run(&cli.globals, console::InProcess::new).await,
         Command::Start(start) => start.run(&cli.globals).await,
         Command::App(app) => app.run(context()?).await,
@@ -175,7 +175,15 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
         Command::Completions(completions) => completions.run(),
         Command::Man(man) => man.run(),
         Command::Version => Ok(Output::plain(env!("CARGO_PKG_VERSION"))),
-    }
+    };
+    with_skipped(outcome, used.get().map_or(0, |context| context.printer.take_skipped()))
+}
+
+/// A command that has skipped a part of its job shows its result, and then fails.
+fn with_skipped(outcome: Outcome, found: usize) -> Outcome {
+    outcome.and_then(|shown| {
+        if found == 0 { Ok(shown) } else { Err(Failure::Problems { found, shown: Box::new(shown) }) }
+    })
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use crate::contracts::{
 };
 use crate::cosmos::{authz, bank, ibc, tx_file, wasm};
 use crate::failure::Outcome;
-use crate::operate::pauses::pause_all::{PauseAll, unpause_all};
+use crate::operate::pauses::{PauseAll, unpause_all};
 use crate::submit::flags::TxArgs;
 
 #[derive(Debug, Subcommand)]

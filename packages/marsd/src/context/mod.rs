@@ -4,12 +4,12 @@ pub mod assets;
 mod delegators;
 mod globals;
 mod keyring;
+mod notices;
 
-use std::collections::VecDeque;
 use std::io::{self, IsTerminal, Write};
 use std::ops::Deref;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use mars_client::chain::Chain;
 use mars_client::keyring::{Backend, Key, KeyInfo, Keyring, KeyringError};
@@ -21,7 +21,8 @@ use mars_format::subject::Subject;
 use rand::Rng;
 
 use crate::failure::Failure;
-use crate::output::{OutputFormat, Style, say, say_json};
+use crate::output::OutputFormat;
+use crate::output::printer::Printer;
 
 pub use self::globals::Globals;
 
@@ -29,9 +30,6 @@ type Result<T, E = Failure> = std::result::Result<T, E>;
 
 /// A transaction expires after this many blocks and up to half as many more, so that its outcome becomes certain.
 const VALID_BLOCKS: u32 = 200;
-
-/// Bounds the memory of commands that keep running and never ask.
-const MAX_WITHHELD: usize = 1_000;
 
 const PASSPHRASE: &str = "MARSD_KEYRING_PASSPHRASE";
 
@@ -44,10 +42,7 @@ pub struct Context {
     home: PathBuf,
     mars: Mars,
     pub subject: Arc<Subject>,
-    /// Messages that `--quiet` or JSON output has suppressed. They are shown if the user is asked to confirm.
-    withheld: Arc<Mutex<VecDeque<String>>>,
-    /// Whether warnings and notes are left out too.
-    is_muted: bool,
+    pub printer: Arc<Printer>,
     pub globals: Globals,
 }
 
@@ -83,7 +78,8 @@ impl Context {
         let network =
             if is_explicit || network_path.exists() { Some(Network::load(&network_path)?) } else { None };
         let mars = Mars::open(network_path, network, globals.node.as_deref(), globals.chain_id.clone())?;
-        Ok(Self { home, mars, subject: Arc::default(), withheld: Arc::default(), is_muted: false, globals })
+        let printer = Arc::new(Printer::new(Some(globals.style())));
+        Ok(Self { home, mars, subject: Arc::default(), printer, globals })
     }
 
     /// The same command, with another connection to the chain.
@@ -99,7 +95,7 @@ impl Context {
     /// A context that prints nothing, for commands that the user has not typed.
     pub fn muted(globals: &Globals) -> Result<Self> {
         let globals = Globals { output: OutputFormat::Json, ..globals.clone() };
-        Ok(Self { is_muted: true, ..Self::new(globals)? })
+        Ok(Self { printer: Arc::new(Printer::new(None)), ..Self::new(globals)? })
     }
 
     /// Finds the key given by `--from`, by name or address.
@@ -217,49 +213,13 @@ impl Context {
                 "{question} Standard input is not a terminal; confirm with --yes"
             )));
         }
-        self.withheld.lock().unwrap_or_else(PoisonError::into_inner).drain(..).for_each(say);
+        self.printer.release();
         let mut terminal = io::stderr().lock();
         let asked = write!(terminal, "{} [y/N] ", escape_control(question)).and_then(|()| terminal.flush());
         asked.map_err(|e| Failure::config(format!("the question {question:?} cannot be shown: {e}")))?;
         let mut answer = String::new();
         io::stdin().read_line(&mut answer).map_err(|e| Failure::config(format!("standard input: {e}")))?;
-        if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Declined) }
-    }
-
-    /// Prints a warning to standard error, even with `--quiet`. With JSON output it is a line of JSON.
-    pub fn warn(&self, text: impl std::fmt::Display) {
-        self.announce("warning", text);
-    }
-
-    /// Like [`Context::warn`], for advice that does not judge the command's subject.
-    pub fn note(&self, text: impl std::fmt::Display) {
-        self.announce("note", text);
-    }
-
-    fn announce(&self, label: &str, text: impl std::fmt::Display) {
-        match self.globals.output {
-            _ if self.is_muted => {}
-            OutputFormat::Text => say(format_args!("{label}: {text}")),
-            OutputFormat::Json => say_json(&serde_json::json!({label: text.to_string()})),
-        }
-    }
-
-    /// Prints a message for people to standard error, unless `--quiet` or JSON output is set.
-    pub fn say(&self, text: impl std::fmt::Display) {
-        if self.globals.style() == Style::Text { say(text) } else { self.withhold(text) }
-    }
-
-    /// Prints what a confirmation is about, even with `--quiet`.
-    pub fn say_before_asking(&self, text: impl std::fmt::Display) {
-        if self.globals.output == OutputFormat::Text { say(text) } else { self.withhold(text) }
-    }
-
-    fn withhold(&self, text: impl std::fmt::Display) {
-        let mut withheld = self.withheld.lock().unwrap_or_else(PoisonError::into_inner);
-        if withheld.len() == MAX_WITHHELD {
-            withheld.pop_front();
-        }
-        withheld.push_back(text.to_string());
+        if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Cancelled) }
     }
 }
 

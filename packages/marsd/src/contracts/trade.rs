@@ -8,7 +8,6 @@ use serde_json::json;
 
 use super::price;
 use super::price::declined::cannot;
-use super::price::show::{amounts, dollars, points};
 use super::swap::show::swapped;
 use super::treasury::exit_quote::claimed;
 use super::treasury::show::{minted, redeemed};
@@ -20,6 +19,7 @@ use crate::output::table::{fields, list};
 use crate::submit::max::submit_spending;
 use crate::submit::terms::{PriceArgs, Terms};
 use crate::submit::{Draft, Receipt};
+use mars_format::figures::{amounts, dollars, points};
 
 #[derive(Debug, Args)]
 pub struct Trade {
@@ -47,7 +47,7 @@ enum WayArg {
 impl Trade {
     pub async fn run(self, context: &Context) -> Outcome {
         let draft = async |amount: &str| self.draft(context, amount).await;
-        submit_spending(context, &self.terms.tx, &self.amount, draft).await
+        submit_spending(context, &self.terms.tx(), &self.amount, draft).await
     }
 
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
@@ -80,7 +80,7 @@ impl Trade {
             Way::Swap => Box::new(swapped),
         };
         let messages = vec![order.execute(quote, self.terms.limits.slippage.fraction())?];
-        Ok(Draft { messages, expected: Some(self.expected(context, quote, &comparison)?), receipt })
+        Ok(Draft::of(messages).expecting(self.expected(context, quote, &comparison)?).with_receipt(receipt))
     }
 
     fn expected(&self, context: &Context, quote: &Quote, all: &Comparison) -> Result<Output, Failure> {
@@ -131,9 +131,9 @@ pub async fn advise(context: &Context, pays: &AssetAmount, wanted: &Asset, swap:
     let Some(best) = quotes.first().filter(|best| !best.other_assets) else { return };
     let (way, amounts) = (best.offer.way, gets(context, best));
     match own {
-        None => context.say(format!("note: the treasury pays {amounts} if you {way}; see marsd tx trade")),
-        Some(own) if own.offer.gets != best.offer.gets => context.say(format!(
-            "note: the treasury pays more if you {way}: {amounts} instead of {}; see marsd tx trade",
+        None => context.note(format!("the treasury pays {amounts} if you {way}; see marsd tx trade")),
+        Some(own) if own.offer.gets != best.offer.gets => context.note(format!(
+            "the treasury pays more if you {way}: {amounts} instead of {}; see marsd tx trade",
             gets(context, own)
         )),
         Some(_) => {}

@@ -1,8 +1,9 @@
 use clap::{Args, Subcommand};
 use mars_client::io::moment::Moment;
+use mars_client::plan::Reason;
+use mars_client::protocol::pauses::switches;
 use mars_client::tx::authz;
 use mars_client::{Any, Error};
-use mars_inspect::switches;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
@@ -77,17 +78,7 @@ impl GrantPause {
             }
         }
         if !dropped.is_empty() {
-            return Err(Failure::Guarded {
-                message: format!(
-                    "this grant would replace the earlier one, so {} could no longer pause {}",
-                    self.grantee,
-                    dropped.join(", ")
-                ),
-                hint: format!(
-                    "add --contract {}; to narrow a grant, revoke it first",
-                    dropped.join(" --contract ")
-                ),
-            });
+            return Err(context.declined(Reason::NarrowerGrant { grantee: self.grantee.clone(), dropped }));
         }
         let expires = match self.expires {
             Some(moment) => Some(context.time(moment).await?),

@@ -7,13 +7,14 @@ use clap::Args;
 use mars_client::Error;
 use mars_client::chain::Chain;
 use mars_client::io::moment::duration;
+use mars_client::plan::{Declined, Reason};
 use mars_client::tx::{Progress, hash};
 use mars_format::tx_file::TxFile;
 use mars_format::tx_file::multisig::Multisig;
 
 use crate::context::Context;
 use crate::cosmos::wasm::show::{new_contract, stored_code};
-use crate::failure::{Failure, Outcome};
+use crate::failure::Outcome;
 use crate::receipt::tx::{accepted, report_progress, with_receipt};
 use crate::receipt::tx_file::explained;
 
@@ -37,7 +38,7 @@ pub struct Broadcast {
 
 impl Show {
     pub async fn run(self, context: &Context) -> Outcome {
-        Ok(explained(context, &TxFile::load(&self.file)?).await)
+        Ok(explained(context, &TxFile::load(&self.file)?).await.0)
     }
 }
 
@@ -45,13 +46,13 @@ impl Broadcast {
     pub async fn run(self, context: &Context) -> Outcome {
         let file = TxFile::load(&self.file)?;
         let bytes = file.signed_bytes()?;
-        require_thresholds(&file)?;
+        require_thresholds(&file).map_err(|reason| context.declined(reason))?;
         context.checked_status().await?;
         let txhash = hash(&bytes);
-        if let Err(failure) = require_success(context.chain(), &bytes, file.fee().gas_limit).await {
-            require_unexecuted(context.chain(), &txhash).await?;
+        if let Err(reason) = require_success(context.chain(), &bytes, file.fee().gas_limit).await {
+            require_unexecuted(context.chain(), &txhash).await.map_err(|reason| context.declined(reason))?;
             context.warn("if this file was sent before, it may still be executed; sign it again only with its sequence");
-            return Err(failure);
+            return Err(context.declined(reason));
         }
         match context.chain().broadcast(bytes).await {
             Ok(()) => report_progress(context, Progress::Broadcast { txhash: txhash.clone() }),
@@ -68,47 +69,33 @@ impl Broadcast {
 }
 
 /// The chain would blame the chain id or the account number for a missing signature.
-fn require_thresholds(file: &TxFile) -> Result<(), Failure> {
+fn require_thresholds(file: &TxFile) -> Result<(), Declined> {
     let mut multisigs = file.auth_info.signer_infos.iter().filter_map(Multisig::of);
     match multisigs.find(|multisig| multisig.signed < multisig.threshold) {
-        Some(multisig) => Err(Failure::Guarded {
-            message: format!("the transaction is signed by only {multisig}"),
-            hint: "nothing was sent; collect the missing signatures and combine them with wasmd tx multisign"
-                .into(),
-        }),
+        Some(multisig) => Err(Reason::MissingSignatures(multisig.to_string()).into()),
         None => Ok(()),
     }
 }
 
 /// A file that was executed earlier is neither a failed payment nor a new one.
-async fn require_unexecuted(chain: &Chain, txhash: &str) -> Result<(), Failure> {
+async fn require_unexecuted(chain: &Chain, txhash: &str) -> Result<(), Declined> {
     match Box::pin(chain.tx(txhash)).await {
-        Ok(Some(tx)) if tx.code == 0 => Err(Failure::Guarded {
-            message: format!("this transaction has already succeeded, in block {}", tx.height),
-            hint: format!(
-                "nothing was sent now; signing it again would repeat it. See marsd query tx {txhash}"
-            ),
-        }),
+        Ok(Some(tx)) if tx.code == 0 => {
+            Err(Reason::AlreadyExecuted { txhash: txhash.into(), height: tx.height }.into())
+        }
         _ => Ok(()),
     }
 }
 
 /// Simulates the transaction, which may be hours old. If it failed in a block, its fee and its signatures would
 /// be spent.
-async fn require_success(chain: &Chain, bytes: &[u8], gas_limit: u64) -> Result<(), Failure> {
+async fn require_success(chain: &Chain, bytes: &[u8], gas_limit: u64) -> Result<(), Declined> {
     match chain.simulate(bytes.to_vec()).await {
         Ok(needed) if needed <= gas_limit => Ok(()),
-        Ok(needed) => Err(Failure::Guarded {
-            message: format!("the transaction needs {needed} gas, but its limit is {gas_limit}"),
-            hint: "nothing was sent; generate and sign it again".into(),
-        }),
-        Err(Error::Rejected(refused)) if refused.expected_sequence().is_some() => Err(Failure::Guarded {
-            message: format!("this is not the account's next transaction: {refused}"),
-            hint: format!(
-                "before you sign it again, check that it was not sent already: marsd query tx {}",
-                hash(bytes)
-            ),
-        }),
+        Ok(needed) => Err(Reason::GasLimit { needed, limit: gas_limit }.into()),
+        Err(Error::Rejected(refused)) if refused.expected_sequence().is_some() => {
+            Err(Reason::NotNext { txhash: hash(bytes), refused }.into())
+        }
         Err(error) => Err(error.into()),
     }
 }

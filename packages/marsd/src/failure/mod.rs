@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use mars_client::keyring::KeyringError;
 use mars_client::proposal::{DryRun, Simulated};
 use mars_client::{Error, Kind, Mars, Refused};
+use mars_format::declined::{Explained, recipient_hint};
 use mars_format::meaning;
 use mars_format::refusal::{coded_text, error_message, error_text, refusal_message};
 use mars_format::subject::Subject;
@@ -36,14 +37,14 @@ pub enum Failure {
         file: PathBuf,
         error: WasmCheckError,
     },
-    /// The command would probably lose money unintentionally. Nothing was signed.
+    /// An action was declined by a rule of the client, in `mars_client::plan::Reason`. Nothing was signed.
     Guarded {
         message: String,
         hint: String,
     },
 
     /// The user did not confirm.
-    Declined,
+    Cancelled,
     /// A check did not find what it looked for. Its result still goes to standard output.
     Missing {
         message: String,
@@ -59,6 +60,16 @@ pub enum Failure {
 impl From<Error> for Failure {
     fn from(error: Error) -> Self {
         Self::Client(Box::new(error))
+    }
+}
+
+impl From<Explained> for Failure {
+    fn from(reason: Explained) -> Self {
+        match reason {
+            Explained::Failed(error) => error.into(),
+            Explained::Refused { refusal, advice } => Self::WouldRefuse { refusal, advice },
+            Explained::Guarded { message, hint } => Self::Guarded { message, hint },
+        }
     }
 }
 
@@ -112,7 +123,7 @@ impl Failure {
             },
             Self::WouldRefuse { .. } | Self::Proposal(_) | Self::Wasm { .. } | Self::Guarded { .. } => 6,
             Self::Missing { .. } => 5,
-            Self::Declined => 9,
+            Self::Cancelled => 9,
             Self::Problems { .. } => 10,
         }
     }
@@ -124,7 +135,7 @@ impl Failure {
                 Kind::Rejected.as_str()
             }
             Self::Missing { .. } => Kind::NotFound.as_str(),
-            Self::Declined => "declined",
+            Self::Cancelled => "declined",
             Self::Problems { .. } => "problems",
         }
     }
@@ -162,7 +173,7 @@ impl Failure {
             ),
             Self::Wasm { file, error } => format!("the chain would reject {}: {error}", file.display()),
             Self::Guarded { message, .. } | Self::Missing { message, .. } => message.clone(),
-            Self::Declined => "declined; nothing was signed".into(),
+            Self::Cancelled => "declined; nothing was signed".into(),
             Self::Problems { found: 1, .. } => "1 problem found".into(),
             Self::Problems { found, .. } => format!("{found} problems found"),
         }
@@ -217,6 +228,7 @@ impl Failure {
             Error::Unreachable { .. } => {
                 "is the chain running? marsd start runs a local one, marsd up one with the whole protocol; --node selects another"
             }
+            Error::Recipient(risk) => return Some(recipient_hint(risk)),
             Error::Protocol { .. } => "marsd doctor checks the node in detail",
             Error::TimedOut { txhash, .. } | Error::Unconfirmed { txhash, .. } => {
                 return Some(format!(

@@ -1,13 +1,16 @@
 //! Output of commands: as text for people or as JSON for scripts.
 
 pub mod columns;
+pub mod printer;
 pub mod table;
 
 use std::fmt;
 use std::io::{self, Write};
 
 use mars_client::Error;
+use mars_client::io::json::json_of;
 use mars_format::escape::{escape_control, escape_json};
+use serde::Serialize;
 use serde_json::Value;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -52,6 +55,11 @@ pub enum Style {
 impl Output {
     pub fn new(json: Value, text: impl fmt::Display) -> Self {
         Self { json, text: text.to_string(), brief: None }
+    }
+
+    /// A response of a contract, and its text.
+    pub fn of(response: &impl Serialize, text: impl fmt::Display) -> Result<Self, Error> {
+        Ok(Self::new(json_of(response)?, text))
     }
 
     /// Text without another JSON form, such as a script.

@@ -1,7 +1,7 @@
 //! Shows pauses and their end.
 
 use mars_client::chain::Included;
-use mars_inspect::switches::{stops, until};
+use mars_format::pauses::{stops, until};
 use mars_types::events;
 
 use crate::context::Context;

@@ -15,7 +15,8 @@ use crate::context::Context;
 use crate::output::Output;
 use crate::output::table::fields;
 
-pub async fn explained(context: &Context, file: &TxFile) -> Output {
+/// Also returns the warnings in the explanation.
+pub async fn explained(context: &Context, file: &TxFile) -> (Output, Vec<String>) {
     let (mut messages, mut facts) = (Vec::new(), Facts::default());
     for entry in &file.messages {
         messages.push(match entry {
@@ -28,7 +29,7 @@ pub async fn explained(context: &Context, file: &TxFile) -> Output {
         rows.iter().map(|(name, value)| (name.replace(' ', "_"), value.as_str().into())).collect();
     let text = format!("{}\n{}", numbered(&messages), fields(rows));
     json.insert("messages".into(), messages.into());
-    Output::new(json.into(), text)
+    (Output::new(json.into(), text), facts.warnings)
 }
 
 /// All but the messages. What is not set is left out.

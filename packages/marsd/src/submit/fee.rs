@@ -4,6 +4,7 @@ use cosmwasm_std::Uint128;
 use mars_client::Kind;
 use mars_client::coins::{Affordable, Lookup, Prepared};
 use mars_client::network::{FeeToken, GasPrice};
+use mars_client::plan::Reason;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::tx::{FeeChoice, Gas, Signer, TxOptions};
 
@@ -29,13 +30,8 @@ pub struct Shortage {
 }
 
 impl Shortage {
-    pub fn failure(&self, context: &Context) -> Failure {
-        let Coin { denom, amount } = &self.fee;
-        let spendable = context.show_coin(denom, &self.spendable.to_string());
-        Failure::Guarded {
-            message: format!("this leaves too little for the fee of {}", context.show_coin(denom, amount)),
-            hint: format!("at most {spendable} can be spent"),
-        }
+    pub fn reason(self) -> Reason {
+        Reason::NoFee { denom: self.fee.denom, fee: self.fee.amount, spendable: self.spendable }
     }
 }
 
@@ -129,8 +125,8 @@ impl Fees<'_> {
         for price in lower {
             let (verdict, fee) = self.try_price(price, &given).await?;
             if verdict == Affordable::Yes {
-                self.context.say(format!(
-                    "warning: too little is left for the current gas price, so this offers the listed {}{} \
+                self.context.warn(format!(
+                    "too little is left for the current gas price, so this offers the listed {}{} \
                      and may have to wait",
                     price.amount, price.denom
                 ));

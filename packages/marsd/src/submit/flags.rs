@@ -7,6 +7,7 @@ use clap::Args;
 use cosmwasm_std::Decimal;
 use mars_client::io::moment::duration;
 use mars_client::network::GasPrice;
+use mars_client::recipient::Gifts;
 use mars_client::tx::GAS_ADJUSTMENT;
 
 #[derive(Debug, Clone, Args)]
@@ -31,6 +32,9 @@ pub struct TxArgs {
     /// Return once the node has accepted the transaction, before it is in a block
     #[arg(long, conflicts_with_all = ["dry_run", "generate_only"], help_heading = "Transaction")]
     pub no_wait: bool,
+    /// See [`TxArgs::accepting`].
+    #[arg(skip)]
+    pub gifts: Gifts,
 }
 
 #[derive(Debug, Clone, Args)]

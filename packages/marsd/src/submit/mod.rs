@@ -1,23 +1,24 @@
 //! Submits transactions: simulation, confirmation, signing and receipt.
 
-pub mod balance;
+mod draft;
 mod fee;
 pub mod flags;
-pub mod gifts;
+
 pub mod max;
 mod outdated;
 pub mod payment;
 pub mod payroll;
-mod plan;
+mod prepare;
+mod recipients;
 pub mod replacements;
 pub mod simulated;
 pub mod terms;
 
 use cosmwasm_std::Uint128;
-use mars_client::chain::Included;
 use mars_client::coins::Lookup;
 use mars_client::keyring::{Backend, KeyInfo};
 use mars_client::network::amount::Amount;
+use mars_client::plan::Sender;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::trade::Order;
 use mars_client::tx::{Bidding, FeeChoice, Gas, Replacement, Signer, TxOptions, message};
@@ -28,13 +29,13 @@ use mars_types::AssetUnchecked;
 use serde::Serialize;
 use serde_json::Value;
 
+pub use self::draft::{Draft, Receipt};
 use self::flags::{GasFlag, TxArgs, TxFlags};
-use self::plan::Plan;
+use self::prepare::Ready;
 use self::terms::Terms;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::output::{Output, Style, print_tx};
-use crate::receipt::pauses::switched;
+use crate::output::{Output, print_tx};
 use crate::receipt::tx::{Cost, accepted, preview, report_progress, with_receipt};
 use crate::receipt::tx_file::explained;
 
@@ -42,6 +43,11 @@ impl TxArgs {
     /// The sender that contracts see.
     pub fn sender(&self, context: &Context) -> Result<AccountId, Failure> {
         self.granter(context)?.map_or_else(|| self.signer(context), Ok)
+    }
+
+    /// The sender, for an action.
+    pub fn actor(&self, context: &Context) -> Result<Sender, Failure> {
+        Ok(Sender { address: self.sender(context)?.to_string(), simulates: self.flags.simulates() })
     }
 
     fn granter(&self, context: &Context) -> Result<Option<AccountId>, Failure> {
@@ -145,36 +151,23 @@ impl Terms {
     pub async fn order<'a>(&self, context: &'a Context) -> Result<Order<'a>, Failure> {
         let deadline = context.time(self.limits.deadline).await?;
         let mut order = Order::new(context.network_file()?, self.tx.sender(context)?.as_ref(), deadline);
-        order.recipient = self.recipient(context)?;
+        (order.recipient, order.gift) = (self.recipient(context)?, self.gift.gift);
         Ok(order)
     }
 
     pub fn recipient(&self, context: &Context) -> Result<Option<String>, Failure> {
-        self.recipient.as_deref().map(|recipient| self.gift.payee(context, recipient)).transpose()
+        self.recipient.as_deref().map(|recipient| context.address(recipient)).transpose()
     }
-}
 
-/// Reads what a transaction did once it is in a block. In JSON it is called `receipt`.
-pub type Receipt = Box<dyn Fn(&Context, &Included) -> Option<Output>>;
-
-/// A transaction to submit.
-pub struct Draft {
-    pub messages: Vec<Any>,
-    /// The result of the contract's simulation.
-    pub expected: Option<Output>,
-    pub receipt: Receipt,
-}
-
-impl Draft {
-    /// Messages without a receipt.
-    pub fn of(messages: Vec<Any>) -> Self {
-        Self { messages, expected: None, receipt: Box::new(|_: &Context, _: &Included| None) }
+    pub fn tx(&self) -> TxArgs {
+        self.tx.clone().accepting(self.gift)
     }
 }
 
 /// Signs and sends a transaction, or only shows it with `--dry-run`, or prints it with `--generate-only`.
 pub async fn submit(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
     let messages = draft.messages.clone();
+    context.notify(&draft.notices);
     match send(context, args, draft).await {
         Err(failure) => Err(outdated::explain(context, &messages, failure).await),
         sent => sent,
@@ -187,9 +180,10 @@ async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
     flags.options(context)?;
     let fee_granter = flags.fee_granter(context)?;
     let chain_id = flags.chain_id(context).await?;
+    args.check_recipients(context, &draft.messages).await?;
     let (key, estimator) = (args.key(context)?, args.estimator(context, &chain_id)?);
-    let Plan { messages, mut options } =
-        flags.plan(context, &estimator, args.granter(context)?.as_ref(), draft.messages).await?;
+    let Ready { messages, mut options } =
+        flags.prepare(context, &estimator, args.granter(context)?.as_ref(), draft.messages).await?;
     if flags.generate_only {
         return generate(context, &unsigned(&estimator, &messages, &options).await?, draft.expected).await;
     }
@@ -207,7 +201,7 @@ async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
         if flags.dry_run {
             return Ok(preview);
         }
-        context.say_before_asking(preview.text());
+        context.printer.before_asking(preview.text());
         context.confirm("Sign and send?", false)?;
         // The answer may have taken longer than a deadline allows.
         estimator.estimate(&messages, &options).await?;
@@ -237,40 +231,34 @@ async fn unsigned(signer: &Signer, messages: &[Any], options: &TxOptions) -> Res
 
 /// Prints the unsigned transaction, and explains it on standard error as its signers will see it.
 async fn generate(context: &Context, json: &str, expected: Option<Output>) -> Outcome {
-    if context.globals.style() == Style::Text {
-        if let Some(expected) = expected {
-            context.say(expected.text().trim_end());
-        }
-        context.say(explained(context, &TxFile::parse(json).map_err(Failure::internal)?).await.text());
+    if let Some(expected) = expected {
+        context.say(expected.text().trim_end());
     }
+    let (explanation, warnings) = explained(context, &TxFile::parse(json).map_err(Failure::internal)?).await;
+    context.printer.explain(explanation.text(), &warnings);
     print_tx(json)?;
     Ok(Output::nothing())
 }
 
-/// Sends a message to a contract of the protocol. If it pauses or unpauses something, the receipt says so.
+/// Submits [one call](Draft::call).
 pub async fn submit_to_contract(
     context: &Context,
     args: &TxArgs,
     contract: &str,
-    msg: &impl serde::Serialize,
+    msg: &impl Serialize,
 ) -> Outcome {
-    let name = contract.to_string();
-    let receipt = Box::new(move |context: &Context, tx: &Included| switched(context, &name, tx));
-    execute(context, args, contract, msg, receipt).await
+    submit(context, args, Draft::call(context, args, contract, msg)?).await
 }
 
-/// Sends a message without funds to a contract of the protocol.
+/// Like [`submit_to_contract`], with a receipt of its own.
 pub async fn execute(
     context: &Context,
     args: &TxArgs,
     contract: &str,
-    msg: &impl serde::Serialize,
+    msg: &impl Serialize,
     receipt: Receipt,
 ) -> Outcome {
-    let sender = args.sender(context)?;
-    let address = context.contract(contract)?;
-    let messages = vec![message::execute(sender.as_ref(), address, msg, vec![])?];
-    submit(context, args, Draft { messages, expected: None, receipt }).await
+    submit(context, args, Draft::call(context, args, contract, msg)?.with_receipt(receipt)).await
 }
 
 /// Parses coins of the bank module, separated by commas.

@@ -22,7 +22,7 @@ pub async fn send_xms(
     let amount = of_token(context, amount, "xms")?.value;
     let (xms, contract) = (context.contract("xms")?, context.contract(contract)?);
     let message = send_token(context, tx, xms, contract, amount, hook)?;
-    submit(context, tx, Draft { messages: vec![message], expected: None, receipt }).await
+    submit(context, tx, Draft::of(vec![message]).with_receipt(receipt)).await
 }
 
 /// The message of a payment: `msg` with coins, `hook` with tokens.
@@ -50,5 +50,5 @@ pub async fn pay(
                 .map_err(Failure::from)?
         }
     };
-    submit(context, tx, Draft { messages: vec![message], expected: None, receipt }).await
+    submit(context, tx, Draft::of(vec![message]).with_receipt(receipt)).await
 }

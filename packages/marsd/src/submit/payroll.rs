@@ -3,15 +3,18 @@
 use std::path::Path;
 
 use clap::Args;
+use cosmwasm_std::Uint128;
 use mars_client::coins::Lookup;
 use mars_client::io::text;
+use mars_client::network::amount::Amount;
+use mars_client::plan::Reason;
 use mars_client::table::{Mark, Payment, PaymentLayout, Payments};
 use mars_format::figures::amount_text;
 use mars_inspect::describe::payouts::{Payout, Summary};
 use mars_types::AssetUnchecked;
 use serde_json::{Value, json};
 
-use super::terms::Gifts;
+use super::terms::NamedGifts;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::input::table::ColumnArgs;
@@ -32,7 +35,7 @@ pub struct PayrollArgs {
     #[arg(long, value_name = "point|comma")]
     pub decimal: Option<Mark>,
     #[command(flatten)]
-    pub gifts: Gifts,
+    pub gifts: NamedGifts,
 }
 
 /// Payments that have passed the checks of a single transfer.
@@ -42,14 +45,13 @@ pub struct Payroll {
 }
 
 /// Refuses more payments than `holder`, like "a transaction", has room for.
-pub fn require_room(count: usize, max: usize, holder: &str) -> Result<(), Failure> {
-    if count <= max {
-        return Ok(());
-    }
-    Err(Failure::Guarded {
-        message: format!("there are {count} payments, but {holder} holds at most {max}"),
-        hint: "split the list; nothing was paid".into(),
-    })
+pub fn require_room(
+    context: &Context,
+    count: usize,
+    max: usize,
+    holder: &'static str,
+) -> Result<(), Failure> {
+    if count <= max { Ok(()) } else { Err(context.declined(Reason::TooManyPayments { count, max, holder })) }
 }
 
 impl PayrollArgs {
@@ -59,7 +61,7 @@ impl PayrollArgs {
         context: &Context,
         path: &Path,
         lookup: Lookup,
-        (max, holder): (usize, &str),
+        (max, holder): (usize, &'static str),
     ) -> Result<Payroll, Failure> {
         context.network_file()?;
         let layout = PaymentLayout {
@@ -72,18 +74,16 @@ impl PayrollArgs {
         let assets = if is_online { context.assets() } else { context.file_assets() };
         let table = Payments::parse(&text::read("table", path)?, context.prefix(), assets, &layout)
             .map_err(|problems| Failure::usage(problems.to_string()))?;
-        require_room(table.rows.len(), max, holder)?;
-        let mut payouts = vec![];
-        for Payment { line, account, amount } in &table.rows {
-            self.gifts
-                .transfer(context, lookup, &format!("line {line}"), account, &amount.to_string())
-                .await?;
-            payouts.push(Payout {
-                account: account.clone(),
-                asset: (&amount.asset).into(),
-                amount: amount.value,
-            });
-        }
+        require_room(context, table.rows.len(), max, holder)?;
+        let payees: Vec<_> =
+            table.rows.iter().map(|row| (format!("line {}", row.line), row.account.as_str())).collect();
+        self.gifts.check(context, lookup, &payees).await?;
+        let payout = |Payment { account, amount, .. }: &Payment| Payout {
+            account: account.clone(),
+            asset: (&amount.asset).into(),
+            amount: amount.value,
+        };
+        let payouts: Vec<_> = table.rows.iter().map(payout).collect();
         let chain = is_online.then(|| context.chain());
         Ok(Payroll { table, summary: Summary::of(chain, &payouts).await? })
     }
@@ -97,22 +97,18 @@ pub async fn arrives_as_coins(context: &Context, payment: &Payment, lookup: Look
 }
 
 impl Payroll {
-    /// Each total that exceeds the payer's balance, in words.
+    /// Each total that exceeds the payer's balance, with that balance.
     pub async fn shortages(
         &self,
         context: &Context,
         payer: &str,
-    ) -> Result<Vec<(AssetUnchecked, String)>, Failure> {
+    ) -> Result<Vec<(&Amount, Uint128)>, Failure> {
         let (coins, mut short) = (context.coins(), vec![]);
         for total in &self.table.totals {
             let asset = AssetUnchecked::from(&total.asset);
             let balance = coins.balance(context.chain(), payer, &asset).await?;
             if balance < total.value {
-                let [total, balance] = [total.value, balance].map(|value| amount_text(value, &total.asset));
-                short.push((
-                    asset,
-                    format!("the list pays {total}, but {} has {balance}", context.name(payer)),
-                ));
+                short.push((total, balance));
             }
         }
         Ok(short)

@@ -21,9 +21,7 @@ pub fn announce(context: &Context, replacement: &Replacement) -> bool {
     let path = path(context);
     append(&path, &replacement.replaces, &replacement.txhash)
         .inspect(|()| report_replacement(context, replacement))
-        .inspect_err(|error| {
-            context.say(format!("warning: the fee is not raised: {}: {error}", path.display()))
-        })
+        .inspect_err(|error| context.warn(format!("the fee is not raised: {}: {error}", path.display())))
         .is_ok()
 }
 

@@ -33,5 +33,5 @@ pub async fn submit_simulated<R: DeserializeOwned>(
     let expected = simulated.receipt.as_ref().map(expected).transpose()?;
     let address = context.contract(contract)?;
     let message = message::execute(tx.sender(context)?.as_ref(), address, &asked.msg, vec![])?;
-    submit(context, tx, Draft { messages: vec![message], expected, receipt }).await
+    submit(context, tx, Draft::of(vec![message]).expecting(expected).with_receipt(receipt)).await
 }

@@ -75,7 +75,7 @@ pub struct Gift {
 
 /// Like [`Gift`], for many recipients. Accepting one of them leaves the others checked.
 #[derive(Debug, Default, PartialEq, Args)]
-pub struct Gifts {
+pub struct NamedGifts {
     /// Accept this recipient, although it is a burn address or a contract that may credit nobody; repeatable
     #[arg(long, value_name = "ACCOUNT")]
     pub gift: Vec<String>,

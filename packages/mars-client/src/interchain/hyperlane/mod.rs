@@ -16,8 +16,8 @@ use mars_types::{AssetUnchecked, Contract, Refusal, RefusalCode, Simulation};
 use crate::chain::Chain;
 use crate::coins::Coins;
 use crate::network::Network;
+use crate::recipient::{Check, Recipient, Role};
 use crate::tx::message;
-use crate::tx::recipient::is_burn_address;
 use crate::{Error, Mars, Result};
 
 /// The contract's name in the network file.
@@ -89,12 +89,7 @@ impl Hyperlane {
         recipient: &str,
         amount: Uint128,
     ) -> Result<Result<Quote, Refusal>> {
-        if is_burn_address(recipient) {
-            return Err(Error::Usage(format!(
-                "{} is a burn address, so this USDM would be lost; quote_gift accepts that",
-                recipient.trim()
-            )));
-        }
+        Check::new(&Network::default()).require_safe_offline(&[Recipient::new(Role::Remote, recipient)])?;
         self.quote_gift(chain, route, recipient, amount).await
     }
 

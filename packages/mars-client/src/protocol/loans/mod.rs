@@ -1,16 +1,27 @@
 //! Fixed-rate loans and their notes.
 
+mod bad_debt;
+mod borrow;
+mod claim;
 pub(crate) mod debts;
+mod lend;
+mod liquidate;
+mod pool;
 mod positions;
 
 use mars_types::fixed_income::{
     AccountResponse, AuctionReceipt, ClaimReceipt, CollateralEntry, CollateralResponse, DateResponse,
     DatesResponse, ForecloseReceipt, ForeclosedResponse, LendReceipt, LoanResponse, QueryMsg,
-    ReserveResponse, Size, Switch,
+    ReserveResponse, SellReceipt, Size, Switch,
 };
 use mars_types::pause::PausesResponse;
 use mars_types::{AssetUnchecked, Simulation};
 
+pub use self::bad_debt::BadDebt;
+pub use self::borrow::{Borrowing, Repayment};
+pub use self::lend::Provision;
+pub use self::liquidate::{Bid, Overpayment};
+pub use self::pool::{Bounded, Terms};
 pub use self::positions::{Lending, OwnLoan, Positions, provider_apr};
 use crate::Result;
 use crate::network::names::FIXED_INCOME;
@@ -25,6 +36,7 @@ contract! {
     Account => fn account(date: u64, address: String) -> AccountResponse;
     Loan => fn loan(date: u64, asset: AssetUnchecked, borrower: String) -> LoanResponse;
     SimulateLend => fn simulate_lend(date: u64, size: Size) -> Simulation<LendReceipt>;
+    SimulateSell => fn simulate_sell(date: u64, address: String, size: Size) -> Simulation<SellReceipt>;
     SimulateClaim => fn simulate_claim(date: u64, address: String) -> Simulation<ClaimReceipt>;
     Pauses => fn pauses() -> PausesResponse<Switch>;
     SimulateAuction => fn simulate_auction(date: u64, asset: AssetUnchecked, borrower: String)
@@ -33,6 +45,16 @@ contract! {
         -> Simulation<ForecloseReceipt>;
     Foreclosed => fn foreclosed(date: u64, address: String) -> ForeclosedResponse;
     Reserve => fn reserve() -> ReserveResponse;
+}
+
+/// Identifies a loan.
+#[derive(Debug, Clone)]
+pub struct LoanId {
+    /// The maturity.
+    pub date: u64,
+    /// The collateral.
+    pub asset: AssetUnchecked,
+    pub borrower: String,
 }
 
 impl Loans<'_> {

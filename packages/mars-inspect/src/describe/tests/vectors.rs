@@ -1,7 +1,6 @@
 //! The cases that the web app and `mars-sdk` pass too.
 
 use super::*;
-use crate::recipient::lost_in;
 
 fn list(value: &Value) -> impl Iterator<Item = &str> {
     value.as_array().into_iter().flatten().map(|text| text.as_str().unwrap())
@@ -24,18 +23,6 @@ fn proposals() {
         assert!(list(&case["coins"]).all(|coin| shown.contains(coin)), "{shown}");
         for (flag, mark) in [("lost", "is lost"), ("ignored", " ignores "), ("undecoded", "[not decoded]")] {
             assert_eq!(shown.contains(mark), case["flag"] == flag, "{flag}: {shown}");
-        }
-    }
-}
-
-#[test]
-fn recipients() {
-    let cases: Value =
-        serde_json::from_str(include_str!("../../../../../tests/vectors/recipients.json")).unwrap();
-    let mars = mars();
-    for (group, is_lost) in [("lost", true), ("safe", false)] {
-        for address in list(&cases[group]) {
-            assert_eq!(lost_in(&mars, address).is_some(), is_lost, "{address}");
         }
     }
 }

@@ -142,8 +142,8 @@ impl Collector {
             }
             Self::Withdraw { amount, recipient, gift, tx } => {
                 let Amount { value: amount, asset } = context.amount(&amount)?;
-                let (asset, recipient) = ((&asset).into(), gift.payee(context, &recipient)?);
-                (ExecuteMsg::Withdraw { asset, amount, recipient }, tx)
+                let (asset, recipient) = ((&asset).into(), context.address(&recipient)?);
+                (ExecuteMsg::Withdraw { asset, amount, recipient }, tx.accepting(gift))
             }
             Self::Pause(SwitchArgs { switch, tx }) => (ExecuteMsg::Pause { switch: switch.into() }, tx),
             Self::ConfirmPause(SwitchArgs { switch, tx }) => {

@@ -145,7 +145,7 @@ impl Delegator {
         };
         let address = context.delegator(&name.delegator).await?;
         let messages = vec![message::execute(tx.sender(context)?.as_ref(), &address, &msg, vec![])?];
-        submit(context, &tx, Draft { messages, expected: None, receipt: Box::new(receipt) }).await
+        submit(context, &tx, Draft::of(messages).with_receipt(receipt)).await
     }
 }
 

@@ -58,8 +58,13 @@ impl PayMemo {
         };
         let simulation: Simulation<PayReceipt> = context.payments().query(&query).await?;
         let payout = simulation.result().map_err(Failure::would_refuse)?.payout;
-        self.gift.payee(context, payout.as_str())?;
+
         let shop = context.payments().merchant(invoice.merchant).await?;
+        context
+            .payments()
+            .check_payout(invoice.merchant, payout.as_str(), self.gift.gift)
+            .await
+            .map_err(|declined| context.declined(declined))?;
         let details = Details::verify(&self.link, &signed, &shop.details.keys)?;
 
         let asset = context.asset(&self.asset)?;
@@ -69,9 +74,9 @@ impl PayMemo {
                 (pays.amount, offer.amount_of(&trusted((&usdm).into())).saturating_sub(invoice.usdm))
             });
         let way = quote.as_ref().map(|quote| quote.offer.way);
-        let (owner, deadline) = (self.gift.holder(context, &self.owner)?, invoice.expiry);
+        let (owner, deadline) = (context.address(&self.owner)?, invoice.expiry);
         let table = fields([
-            ("shop", shop_name::shown(&shop.details.name)),
+            ("shop", shop_name::shown(context, &shop.details.name)),
             ("payout", payout.to_string()),
             ("invoice", format!("{} for {}", invoice.id, amount_text(invoice.usdm, &usdm))),
             ("transfer", amount_text(amount, &asset)),
@@ -83,7 +88,8 @@ impl PayMemo {
         let terms =
             Output::new(json!({"amount": amount, "way": way, "change": change, "deadline": deadline}), table);
         let order = Order { action: payment_action(&signed, quote.as_ref()), deadline, owner, forward: None };
-        memo(context, order, &with_details(price::with_loss(terms, quote.as_ref()), &details))
+        memo(context, order, &with_details(price::with_loss(terms, quote.as_ref()), &details), self.gift)
+            .await
     }
 
     /// The link's invoice, if this network's gateway can pay it.

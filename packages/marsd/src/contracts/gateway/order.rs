@@ -69,9 +69,9 @@ impl OrderArgs {
         let now = context.now().await?;
         let deadline = self.deadline.after(now);
         if deadline < now {
-            context.say_before_asking(format_args!("warning: the deadline, {}, has passed", utc(deadline)));
+            context.warn(format!("the deadline, {}, has passed", utc(deadline)));
         }
-        let owner = self.gift.holder(context, owner)?;
+        let owner = context.address(owner)?;
         let forward = self.forward(context, &owner, quoted).await?;
         let order = Order { action, deadline, owner, forward };
         let terms = terms(context, &order, quoted);
@@ -92,7 +92,7 @@ impl OrderArgs {
             memo: self.forward_memo.clone(),
         };
         forward.check().map_err(|error| Failure::usage(error.to_string()))?;
-        self.gift.on_remote_chain(receiver)?;
+
         check_owner(context.network_file()?, owner, receiver)?;
         // An IBC coin can arrive over only one channel. USDM can arrive over any.
         let inbound = way_home(context.chain(), &quoted.pays.asset).await;
@@ -105,7 +105,7 @@ impl OrderArgs {
         if let Some(home) = way_home(context.chain(), &quoted.gets.asset).await
             && let Some(warning) = detour(&quoted.gets.asset.symbol, &home, self.channel.as_deref())
         {
-            context.say_before_asking(warning);
+            context.warn(warning);
         }
         Ok(Some(forward))
     }
@@ -128,7 +128,7 @@ fn detour(symbol: &str, home: &str, chosen: Option<&str>) -> Option<String> {
         None => format!("unless your transfer arrives over {home}"),
     };
     Some(format!(
-        "warning: {cause}, the receiver gets a voucher that differs from the usual {symbol} there; \
+        "{cause}, the receiver gets a voucher that differs from the usual {symbol} there; \
          --channel {home} leads back to where {symbol} came from"
     ))
 }

@@ -82,6 +82,6 @@ impl Gateway {
 impl MemoArgs {
     async fn write(&self, context: &Context, pays: Amount, wanted: Asset) -> Outcome {
         let (order, terms) = self.order.order(context, &self.owner, pays, wanted).await?;
-        memo(context, order, &terms)
+        memo(context, order, &terms, self.order.gift).await
     }
 }

@@ -10,9 +10,9 @@ use mars_format::percent::Percent;
 use crate::context::Context;
 use crate::context::assets::amount_of_asset;
 use crate::contracts::price;
-use crate::contracts::price::show::amounts;
 use crate::failure::Failure;
 use crate::submit::terms::PriceArgs;
+use mars_format::figures::amounts;
 
 /// What an order would pay now.
 pub struct Quoted {
@@ -78,8 +78,7 @@ impl QuoteArgs {
         let gets = Amount { value: quote.offer.amount_of(&trusted((&asset).into())), asset };
         let min_out = minimum(context, &quote, &limits, slippage);
         if min_out > gets.value {
-            context
-                .say_before_asking("warning: the minimum is above the quote, so the order would be refunded");
+            context.warn("the minimum is above the quote, so the order would be refunded");
         }
         Ok(Quoted { pays, gets, quote, min_out })
     }
@@ -92,8 +91,8 @@ fn minimum(context: &Context, quote: &Quote, limits: &Limits, slippage: Percent)
     };
     let floor = limits.order_floor(quote);
     if own < floor {
-        context.say_before_asking(format!(
-            "note: the minimum was raised against front-running; --way {} turns that off",
+        context.note(format!(
+            "the minimum was raised against front-running; --way {} turns that off",
             quote.offer.way
         ));
     }
@@ -106,8 +105,8 @@ fn advise(context: &Context, orders: &Comparison) {
     if let Some(direct) = orders.on_this_chain().candidates(None).next()
         && orders.quotes.iter().all(|order| order.gets_value < direct.gets_value)
     {
-        context.say_before_asking(format!(
-            "note: you get {} if you {} on this chain; see marsd tx trade",
+        context.note(format!(
+            "you get {} if you {} on this chain; see marsd tx trade",
             amounts(context, &direct.offer.gets),
             direct.offer.way
         ));

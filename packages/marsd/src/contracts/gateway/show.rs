@@ -3,13 +3,14 @@
 use mars_client::chain::Included;
 use mars_client::network::names::GATEWAY;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::recipient;
 use mars_client::trade::Offer;
 use mars_client::tx::message;
 use mars_format::escape::escape_json;
 use mars_format::figures::{amount_text, utc};
 use mars_inspect::describe;
 use mars_types::events::OutboxWithdrawn;
-use mars_types::gateway::{Memo, Order, OutboxResponse};
+use mars_types::gateway::{ExecuteMsg, Memo, Order, OutboxResponse};
 use serde_json::json;
 
 use super::quote::Quoted;
@@ -19,6 +20,7 @@ use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::fields;
 use crate::receipt::event::{all, listed};
+use crate::submit::terms::Gift;
 
 pub fn terms(context: &Context, order: &Order, quoted: &Quoted) -> Output {
     let Order { deadline, owner, forward, .. } = order;
@@ -44,8 +46,11 @@ pub fn terms(context: &Context, order: &Order, quoted: &Quoted) -> Output {
 }
 
 /// Adds the receiver and the memo below the terms, whose table would break their lines.
-pub fn memo(context: &Context, order: Order, terms: &Output) -> Outcome {
+pub async fn memo(context: &Context, order: Order, terms: &Output, gift: Gift) -> Outcome {
     let receiver = context.contract(GATEWAY)?;
+    // The sender is on another chain.
+    let call = message::execute("", receiver, &ExecuteMsg::Order(order.clone()), vec![])?;
+    gift.check(context, &recipient::in_messages(context.network(), &[call])).await?;
     // Printing would escape the same characters, but not as JSON does.
     let memo = escape_json(&serde_json::to_string(&Memo::new(receiver, order)).map_err(Failure::internal)?);
     let text = format!(

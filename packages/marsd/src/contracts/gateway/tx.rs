@@ -72,13 +72,21 @@ impl Gateway {
         match self {
             Self::Order(order) => {
                 let draft = async |amount: &str| order.draft(context, amount).await;
-                submit_spending(context, &order.tx, &order.amount, draft).await
+                submit_spending(context, &order.tx.clone().accepting(order.order.gift), &order.amount, draft)
+                    .await
             }
             Self::Withdraw { owner, only, tx } => withdraw(context, &tx, owner, only).await,
             Self::Sweep { coin, recipient, gift, tx } => {
-                let (denom, recipient) = (context.denom(&coin)?, gift.payee(context, &recipient)?);
+                let (denom, recipient) = (context.denom(&coin)?, context.address(&recipient)?);
                 let receipt = Box::new(show_moved::<events::GatewaySwept>);
-                execute(context, &tx, GATEWAY, &ExecuteMsg::Sweep { denom, recipient }, receipt).await
+                execute(
+                    context,
+                    &tx.accepting(gift),
+                    GATEWAY,
+                    &ExecuteMsg::Sweep { denom, recipient },
+                    receipt,
+                )
+                .await
             }
             Self::Ownership(ownership) => ownership.run(context, GATEWAY).await,
         }
@@ -94,7 +102,7 @@ impl PlaceOrder {
         let (order, terms) = self.order.order(context, owner, pays.clone(), asset).await?;
         let funds = vec![coin(context, &pays)?];
         let messages = vec![message::execute(sender.as_ref(), gateway, &ExecuteMsg::Order(order), funds)?];
-        Ok(Draft { messages, expected: Some(terms), receipt: Box::new(show_moved::<events::GatewayOrder>) })
+        Ok(Draft::of(messages).expecting(terms).with_receipt(show_moved::<events::GatewayOrder>))
     }
 }
 
@@ -124,5 +132,5 @@ async fn withdraw(context: &Context, tx: &TxArgs, owner: Option<String>, only: O
         ))
         .into());
     }
-    submit(context, tx, Draft { messages, expected: None, receipt: Box::new(withdrawn) }).await
+    submit(context, tx, Draft::of(messages).with_receipt(withdrawn)).await
 }

@@ -7,6 +7,7 @@ use mars_client::network::names::DAO;
 use mars_client::proposal::{Action, Proposal};
 use mars_client::protocol::older;
 use mars_client::table::Payment;
+use mars_format::figures::amount_text;
 use mars_types::AssetUnchecked;
 use serde_json::json;
 
@@ -36,8 +37,10 @@ pub async fn template(context: &Context, path: &Path, args: &FundsArgs) -> Outco
         description = format!("{description} {}", sale.description);
         messages.push(sale.message);
     }
-    for (asset, shortage) in payroll.shortages(context, dao).await? {
-        match (asset == usdm, args.sell_xms) {
+    for (total, balance) in payroll.shortages(context, dao).await? {
+        let [pays, has] = [total.value, balance].map(|value| amount_text(value, &total.asset));
+        let shortage = format!("the list pays {pays}, but {DAO} has {has}");
+        match (AssetUnchecked::from(&total.asset) == usdm, args.sell_xms) {
             (true, true) => {}
             (true, false) => context.warn(format!("{shortage}; --sell-xms funds it in the same proposal")),
             (false, _) => context.warn(shortage),

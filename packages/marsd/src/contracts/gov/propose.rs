@@ -4,9 +4,8 @@ use std::path::Path;
 
 use cosmwasm_std::CosmosMsg;
 use mars_client::Error;
-use mars_client::network::Asset;
-use mars_client::network::amount::Amount;
 use mars_client::network::names::{DAO, FIXED_INCOME, ORACLE};
+use mars_client::plan::Reason;
 use mars_client::proposal::{Action, Proposal, Simulated};
 use mars_client::protocol::older;
 use mars_client::tx::message;
@@ -14,9 +13,9 @@ use mars_inspect::describe::payouts::{Payout, Summary};
 use mars_inspect::describe::{self, Description, conflicts, risks};
 use mars_inspect::governance::hurdles::{self, Hurdles};
 use mars_inspect::governance::simulation::simulate;
-use mars_inspect::recipient::lost_in_proposal;
+
 use mars_types::Contract;
-use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, MAX_MESSAGES, TimelockResponse};
+use mars_types::governance::{ExecuteMsg, MAX_DRY_RUN, TimelockResponse};
 use serde_json::json;
 
 use super::args::Propose;
@@ -25,7 +24,7 @@ use super::show::{in_lines, numbered, proposed};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::submit::gifts::assert_not_lost;
+
 use crate::submit::{Draft, submit};
 
 /// These mark a proposal file of the Cosmos SDK.
@@ -35,25 +34,28 @@ impl Propose {
     pub async fn run(self, context: &Context) -> Outcome {
         let file = Proposal::load(&self.file).inspect_err(|error| {
             if CHAIN_FIELDS.iter().any(|field| error.to_string().contains(&format!("`{field}`"))) {
-                context.say("note: submit a proposal for the chain's own governance with marschaind tx gov submit-proposal");
-                context.say("note: check it first with marsd query gov chain-proposals --file FILE");
+                context.note(
+                    "submit a proposal for the chain's own governance with marschaind tx gov submit-proposal",
+                );
+                context.note("check it first with marsd query gov chain-proposals --file FILE");
             }
         })?;
         let dao = context.contract(DAO)?.to_string();
-        self.require_room(&file, older::max_messages(context.chain(), &dao).await?)?;
+        let (count, max) = (file.messages.len(), older::max_messages(context.chain(), &dao).await?);
+        if count > max {
+            return Err(context.declined(Reason::TooManyMessages {
+                file: self.file.display().to_string(),
+                count,
+                max,
+            }));
+        }
         let (messages, timelock) = messages_of(context, &file, &self.file).await?;
         let payouts = Payout::all(context, &messages);
-        for Payout { account, asset, amount } in payouts.iter().filter(|_| !self.allow_failing) {
-            if lost_in_proposal(context, account).is_some() {
-                let asset = context.listed(asset).cloned().unwrap_or_else(|| Asset::unnamed(asset));
-                let amount = Amount { value: *amount, asset }.to_string();
-                assert_not_lost(context, &account.to_ascii_lowercase(), &amount, "--allow-failing")?;
-            }
-        }
+
         warn_of_partial_upgrade(context, &file).await?;
         let mut warnings = risks::warnings(context, &messages).await;
         warnings.extend(conflicts::repeated(context, &payouts).await?);
-        warnings.iter().for_each(|warning| context.say_before_asking(format_args!("warning: {warning}")));
+        warnings.iter().for_each(|warning| context.warn(warning));
         // A mistake in the file is more useful to report than the DAO's refusal to weigh it.
         let hurdles = Hurdles::query(context, &messages, timelock).await;
         let executable = context.now().await?.saturating_add(hurdles.as_ref().map_or(0, Hurdles::duration));
@@ -62,17 +64,24 @@ impl Propose {
         conflicts::warn(context, None, &mut descriptions).await;
         let dry_run = simulate(context, &messages).await?;
         if dry_run.outcome != Simulated::Succeeds && !self.allow_failing {
-            return Err(self.malformed(&descriptions).unwrap_or(Failure::Proposal(Box::new(dry_run))));
+            return Err(self
+                .malformed(&descriptions)
+                .map(|reason| context.declined(reason))
+                .unwrap_or(Failure::Proposal(Box::new(dry_run))));
         }
         let (hurdles, sender) = (hurdles?, self.tx.sender(context)?);
         let power = hurdles::power(context, sender.as_ref()).await.ok();
         let payouts = Summary::of(Some(context.chain()), &payouts).await?;
         let facts = format!("{}{}", payouts.text(context), hurdles.text(context, power)?);
+        let numbered = (1u64..).zip(&descriptions);
+        let of_messages = numbered
+            .flat_map(|(number, it)| it.warnings.iter().map(move |text| format!("message {number}: {text}")));
+        let of_messages: Vec<String> = of_messages.collect();
         let expected = expected(descriptions, &hurdles, &facts, &dry_run.text)
             .with_field("payments", json!(payouts))
             .with_field("warnings", warnings.into());
         if !self.tx.flags.dry_run {
-            context.say(expected.text());
+            context.printer.explain(expected.text(), &of_messages);
         }
         if !messages.is_empty() {
             context.say(rehearse::advice(self.file.display()));
@@ -85,27 +94,8 @@ impl Propose {
             false => ExecuteMsg::ProposeWithout { sources, title, description, messages, dry_run },
         };
         let message = message::execute(sender.as_ref(), &dao, &propose, vec![])?;
-        let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(proposed) };
-        submit(context, &self.tx, draft).await
-    }
-
-    fn require_room(&self, file: &Proposal, max: usize) -> Result<(), Failure> {
-        let count = file.messages.len();
-        if count <= max {
-            return Ok(());
-        }
-        let upgrade = if max < MAX_MESSAGES {
-            format!("; an upgraded MarsDAO takes {MAX_MESSAGES}")
-        } else {
-            String::new()
-        };
-        Err(Failure::Guarded {
-            message: format!(
-                "{} has {count} messages, but this MarsDAO takes at most {max}",
-                self.file.display()
-            ),
-            hint: format!("split it into several proposals{upgrade}"),
-        })
+        let draft = Draft::of(vec![message]).expecting(expected).with_receipt(proposed);
+        submit(context, &self.tx.accepting(self.allow_failing), draft).await
     }
 
     /// `--allow-failing` admits a message that the contract rejects today, but never a field that it would drop.
@@ -120,13 +110,10 @@ impl Propose {
     }
 
     /// A contract's own error does not say which field has a wrong type.
-    fn malformed(&self, descriptions: &[Description]) -> Option<Failure> {
-        let (number, reason) =
+    fn malformed(&self, descriptions: &[Description]) -> Option<Reason> {
+        let (number, cause) =
             (1u64..).zip(descriptions).find_map(|(number, it)| Some((number, it.malformed.as_ref()?)))?;
-        Some(Failure::Guarded {
-            message: format!("message {number} of {}: {reason}", self.file.display()),
-            hint: r#"correct the file; values can have units, like "100000XMS", "7d" or "0.5%""#.into(),
-        })
+        Some(Reason::MalformedMessage { file: self.file.display().to_string(), number, cause: cause.clone() })
     }
 }
 
@@ -169,8 +156,8 @@ async fn warn_of_partial_upgrade(context: &Context, file: &Proposal) -> Result<(
         && !migrates(FIXED_INCOME)
         && older::loans_rely_on_their_oracle(context.chain(), &loans.address).await?
     {
-        context.say(
-            "warning: migrate fixed-income in the same proposal as the oracle; \
+        context.warn(
+            "migrate fixed-income in the same proposal as the oracle; \
              otherwise one wrong price can liquidate every loan",
         );
     }

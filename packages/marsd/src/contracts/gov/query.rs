@@ -28,6 +28,7 @@ use crate::contracts::standard::query::ContractQuery;
 use crate::failure::{Failure, Outcome};
 use crate::input::page::Limit;
 use crate::output::Output;
+use crate::output::printer::with_warnings;
 use crate::output::table::{fields, list};
 
 #[derive(Debug, Subcommand)]
@@ -102,7 +103,7 @@ impl Gov {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Proposals { start_before, status, limit } => {
-                let (dao, ids) = (context.contract(DAO)?, 1..start_before.unwrap_or(u64::MAX));
+                let ids = 1..start_before.unwrap_or(u64::MAX);
                 // The contract has no index by state.
                 let to_read = if status.is_empty() { limit.to_read() } else { usize::MAX };
                 let mut found = context.governance().newest(ids, to_read).await?;
@@ -239,14 +240,13 @@ async fn show_proposal(context: &Context, proposal: u64) -> Outcome {
     }
     let actions = in_lines(&actions);
     let description = block_quote(&answer.description);
-    let warnings =
-        warnings.iter().map(|warning| format!("\nwarning: {warning}")).collect::<Vec<_>>().concat();
+
     let advice = if is_upcoming { format!("\n{}", rehearse::advice(proposal)) } else { String::new() };
     let text = format!(
-        "{}\n{explanation}{advice}\n\n{description}\n\nmessages\n{actions}{legend}{paid}{warnings}",
+        "{}\n{explanation}{advice}\n\n{description}\n\nmessages\n{actions}{legend}{paid}",
         fields(rows)
     );
-    Ok(Output::new(json, text))
+    Ok(Output::new(json, with_warnings(text, &warnings)))
 }
 
 async fn chain_draft(context: &Context, file: &Path) -> Outcome {

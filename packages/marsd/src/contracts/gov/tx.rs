@@ -106,33 +106,26 @@ async fn explain_status(context: &Context, id: u64, failure: &Failure) -> Option
 /// Repeats the chain proposals and warnings of `query gov proposal`, which may be newer than the sender's last look at it.
 /// It cannot fail, so that nobody can block a vote by making the checks fail.
 async fn warn(context: &Context, proposal: u64, tx: &TxArgs) {
-    if !tx.flags.simulates() {
-        return;
-    }
-    match remarks(context, proposal).await {
-        Ok(remarks) => remarks.iter().for_each(|remark| context.say_before_asking(remark)),
-        Err(failure) => {
-            context.say_before_asking(format_args!(
-                "warning: the messages were not checked: {}",
-                failure.text()
-            ));
-        }
+    if tx.flags.simulates()
+        && let Err(failure) = remark(context, proposal).await
+    {
+        context.warn(format!("the messages were not checked: {}", failure.text()));
     }
 }
 
-async fn remarks(context: &Context, proposal: u64) -> Result<Vec<String>, Failure> {
-    let mut remarks = Vec::new();
+async fn remark(context: &Context, proposal: u64) -> Result<(), Failure> {
     let standing = Standing::query(context, proposal).await?;
     if !is_open(standing.proposal.status) {
-        return Ok(remarks);
+        return Ok(());
     }
     for (number, description) in (1u64..).zip(describe::proposal(context, &standing).await?) {
-        remarks.extend(description.details.iter().map(|text| format!("message {number} is about {text}")));
-        remarks.extend(description.warnings.iter().map(|text| format!("warning: message {number}: {text}")));
+        for text in &description.details {
+            context.printer.before_asking(format!("message {number} is about {text}"));
+        }
+        description.warnings.iter().for_each(|text| context.warn(format!("message {number}: {text}")));
     }
-    let risks = risks::warnings(context, &standing.proposal.messages).await;
-    remarks.extend(risks.iter().map(|risk| format!("warning: {risk}")));
-    Ok(remarks)
+    risks::warnings(context, &standing.proposal.messages).await.iter().for_each(|risk| context.warn(risk));
+    Ok(())
 }
 
 /// Sends one message to the DAO.

@@ -37,7 +37,7 @@ impl Hyperlane {
             Self::Quote { amount, to } => {
                 let (amount, contract) = (of_token(context, &amount, "usdm")?.value, contract.await?);
                 let route = to.route(context, &contract)?;
-                show::quote(context, &to.quote(context.chain(), &contract, route, amount).await?)
+                show::quote(context, &to.quote(context, &contract, route, amount).await?)
             }
             Self::Transfer { hash } => {
                 let contract = contract.await?;

@@ -2,9 +2,9 @@
 
 use clap::Args;
 use cosmwasm_std::Uint128;
-use mars_client::chain::Chain;
 use mars_client::interchain::hyperlane::{Hyperlane, Quote, address, solana};
-use mars_client::tx::recipient::is_burn_address;
+use mars_client::plan::{Declined, Reason};
+use mars_client::recipient::{Recipient, Role, is_burn_address};
 use mars_types::hyperlane::RouteResponse;
 use mars_types::{Refusal, RefusalCode};
 
@@ -44,36 +44,29 @@ impl Destination {
 
     pub async fn quote(
         &self,
-        chain: &Chain,
+        context: &Context,
         contract: &Hyperlane,
         route: &RouteResponse,
         amount: Uint128,
     ) -> Result<Quote, Failure> {
-        self.gift.on_remote_chain(&self.address)?;
-        let quote = contract.quote_gift(chain, route, &self.address, amount).await?;
+        self.gift.check(context, &[Recipient::new(Role::Remote, &self.address)]).await?;
+        let quote = contract.quote_gift(context.chain(), route, &self.address, amount).await?;
         let quote = quote.map_err(|refusal| explained(route, refusal))?;
         if route.terms.address_bytes != address::EVM_BYTES {
-            self.require_solana_wallet(&quote)?;
+            self.require_solana_wallet(&quote).map_err(|reason| context.declined(reason))?;
         }
         Ok(quote)
     }
 
-    fn require_solana_wallet(&self, Quote { route, recipient, .. }: &Quote) -> Result<(), Failure> {
+    fn require_solana_wallet(&self, Quote { route, recipient, .. }: &Quote) -> Result<(), Declined> {
         let has_key = recipient.to_array().is_ok_and(|recipient| solana::is_on_curve(&recipient));
-        let (problem, hint) = if *recipient == route.terms.tree {
-            ("is Hyperlane's mailbox", "name the recipient's wallet")
+        if *recipient == route.terms.tree {
+            Err(Reason::SolanaMailbox(address::show(recipient)).into())
         } else if has_key || self.allow_off_curve || is_burn_address(&self.address) {
-            return Ok(());
+            Ok(())
         } else {
-            (
-                "has no key, so it may be a token account or contain a typo",
-                "name the recipient's wallet; for the vault of a multisig, pass --allow-off-curve",
-            )
-        };
-        Err(Failure::Guarded {
-            message: format!("{} {problem}", address::show(recipient)),
-            hint: hint.into(),
-        })
+            Err(Reason::SolanaWithoutKey(address::show(recipient)).into())
+        }
     }
 }
 

@@ -89,15 +89,13 @@ impl Transfer {
                     return Err(Failure::usage(format!("the route's fee of {fee} leaves nothing of {text}")));
                 }
             }
-            let quote = self.to.quote(context.chain(), &contract, route, amount).await?;
+            let quote = self.to.quote(context, &contract, route, amount).await?;
             let contract = contract.clone();
-            Ok(Draft {
-                messages: vec![contract.send(self.tx.sender(context)?.as_ref(), &quote)?],
-                expected: Some(show::quote(context, &quote)?),
-                receipt: Box::new(move |context: &Context, tx: &Included| show::sent(context, &contract, tx)),
-            })
+            Ok(Draft::of(vec![contract.send(self.tx.sender(context)?.as_ref(), &quote)?])
+                .expecting(show::quote(context, &quote)?)
+                .with_receipt(move |context: &Context, tx: &Included| show::sent(context, &contract, tx)))
         };
-        submit_spending(context, &self.tx, &self.amount, draft).await
+        submit_spending(context, &self.tx.clone().accepting(self.to.gift), &self.amount, draft).await
     }
 }
 
@@ -105,13 +103,11 @@ impl Refill {
     async fn run(self, context: &Context) -> Outcome {
         let (amount, contract) = (of_token(context, &self.amount, "usdm")?.value, contract(context).await?);
         let route = contract.route(&self.chain)?;
-        let draft = Draft {
-            messages: vec![contract.refill(self.tx.sender(context)?.as_ref(), route, amount)?],
-            expected: Some(show::refill(context, route, amount)?),
-            receipt: Box::new(|context: &Context, tx: &Included| {
+        let draft = Draft::of(vec![contract.refill(self.tx.sender(context)?.as_ref(), route, amount)?])
+            .expecting(show::refill(context, route, amount)?)
+            .with_receipt(|context: &Context, tx: &Included| {
                 show_event_in::<RouteRefilled>(context, tx, "usdm")
-            }),
-        };
+            });
         submit(context, &self.tx, draft).await
     }
 }

@@ -217,7 +217,7 @@ async fn deposit(context: &Context, Liquidity { pool, lp, tx }: Liquidity) -> Ou
     };
     let incentives = context.contract(INCENTIVES)?;
     let message = send_token(context, &tx, pool.lp_token.as_str(), incentives, lp, &Cw20HookMsg::Deposit {})?;
-    submit(context, &tx, Draft { messages: vec![message], expected: None, receipt: Box::new(staked) }).await
+    submit(context, &tx, Draft::of(vec![message]).with_receipt(staked)).await
 }
 
 async fn withdraw(context: &Context, Liquidity { pool, lp, tx }: Liquidity) -> Outcome {

@@ -42,7 +42,6 @@ impl Membership {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Drops => {
-                let contract = context.contract(MEMBERSHIP)?;
                 let mut response = DropsResponse { drops: context.membership().all_drops().await? };
                 // Only JSON shows the art, which can be too much for one query.
                 if context.globals.style() == Style::Json {
@@ -63,7 +62,7 @@ impl Membership {
             }
             Self::Tokens { account } => {
                 let owner = context.address(&account)?;
-                let contract = context.contract(MEMBERSHIP)?;
+
                 let response = TokensResponse { tokens: context.membership().tokens_of(Some(&owner)).await? };
                 Ok(Output::new(json_of(&response)?, response.tokens.join("\n")))
             }

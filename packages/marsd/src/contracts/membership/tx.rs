@@ -211,9 +211,10 @@ impl Membership {
             Self::Wear(Token { token, tx }) => (ExecuteMsg::Wear { token_id: token }, tx),
             Self::TakeOff(Token { token, tx }) => (ExecuteMsg::TakeOff { token_id: token }, tx),
             Self::Tell { account, tx } => (ExecuteMsg::Tell { account: context.address(&account)? }, tx),
-            Self::Transfer { token, to, gift, tx } => {
-                (ExecuteMsg::TransferNft { recipient: gift.holder(context, &to)?, token_id: token }, tx)
-            }
+            Self::Transfer { token, to, gift, tx } => (
+                ExecuteMsg::TransferNft { recipient: context.address(&to)?, token_id: token },
+                tx.accepting(gift),
+            ),
             Self::Send { token, contract, msg, tx } => {
                 let (contract, msg) = (context.address(&contract)?, json_message(&msg)?);
                 let msg = msg.to_string().into_bytes().into();
@@ -315,7 +316,7 @@ async fn mint(context: &Context, drop: u32, list: Option<&Path>, tx: &TxArgs) ->
     let receipt = Box::new(move |context: &Context, tx: &Included| {
         show_event_in::<events::Minted>(context, tx, currency)
     });
-    submit(context, tx, Draft { messages: vec![message], expected: None, receipt }).await
+    submit(context, tx, Draft::of(vec![message]).with_receipt(receipt)).await
 }
 
 /// Sends the exact total reward for all tokens.

@@ -1,6 +1,7 @@
 use clap::Subcommand;
 use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
+use mars_client::protocol::loans::Borrowing;
 use mars_client::protocol::value::Appraiser;
 use mars_client::trade::trusted;
 use mars_types::fixed_income::{AuctionReceipt, BorrowReceipt, Loan, QueryMsg, Size};
@@ -8,10 +9,10 @@ use mars_types::{Asset, Simulation};
 use serde_json::json;
 
 use super::date::NoteDate;
-use super::health::WithHealth;
 use super::offers::Offers;
 use super::show::{
-    account, auction, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans, reserve,
+    WithHealth, account, auction, borrow_receipt, collateral, date as one_date, dates, lend_receipt, loans,
+    reserve,
 };
 use crate::context::Context;
 use crate::context::assets::of_token;
@@ -104,7 +105,6 @@ impl Notes {
                 Ok(Output::new(json_of(&offers.with_yield(&answer))?, one_date(context, &answer, &offers)?))
             }
             Self::Loans { date: NoteDate(date), limit } => {
-                let contract = context.contract(FIXED_INCOME)?;
                 let count = limit.to_read().try_into().ok();
                 let (entries, more) = limit.cut(context.loans().of_maturity(date, count).await?);
                 let mut answer = vec![];
@@ -136,14 +136,14 @@ impl Notes {
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
                 let appraiser = Appraiser::query(context, date).await?;
                 let health = appraiser.health(&trusted((&collateral.asset).into()), receipt.loan)?;
-                let quote = WithHealth { inner: receipt, health };
+                let quote = Borrowing { receipt, health };
                 Ok(Output::new(json_of(&quote)?, borrow_receipt(context, &quote)?))
             }
             Self::Yield { date: NoteDate(date), amount } => {
                 let size = Size::Usdm(of_token(context, &amount, "usdm")?.value);
                 let answer = context.loans().simulate_lend(date, size).await?;
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
-                Ok(Output::new(json_of(&receipt)?, lend_receipt(context, date, &receipt)?))
+                Ok(Output::new(json_of(&receipt)?, lend_receipt(date, &receipt, None)))
             }
             Self::Collateral => {
                 let answer = context.loans().collateral().await?;

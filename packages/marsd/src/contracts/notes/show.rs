@@ -1,20 +1,34 @@
 //! Formats loans and notes by maturity.
 
 use cosmwasm_std::Uint128;
-use mars_format::figures::{day, decimal, utc};
-use mars_format::refusal::refusal_text;
+use mars_client::chain::Included;
+use mars_client::protocol::loans::Borrowing;
+use mars_client::protocol::value::LoanHealth;
+use mars_format::figures::{day, decimal, health_ratio, liquidation_price, usdm, utc};
+use mars_format::notice::why_closed;
+use mars_types::Asset;
+use mars_types::events::{CollateralClaimed, NotesPaid, TermWithdrawn};
 use mars_types::fixed_income::{
-    AUCTION_END, AccountResponse, AuctionReceipt, BorrowReceipt, CollateralResponse, DateResponse,
-    DatesResponse, LendReceipt, LiquidateReceipt, LoanResponse, ProvideReceipt, RepayReceipt,
-    ReserveResponse, RollReceipt, SellReceipt,
+    AUCTION_END, AccountResponse, AuctionReceipt, CollateralResponse, DateResponse, DatesResponse,
+    LendReceipt, LiquidateReceipt, LoanResponse, ProvideReceipt, RepayReceipt, ReserveResponse, RollReceipt,
+    SellReceipt,
 };
-use mars_types::{Asset, RefusalCode};
+use serde::Serialize;
 
-use super::health::{WithHealth, liquidation_price, ratio};
 use super::offers::Offers;
 use crate::context::Context;
 use crate::failure::Failure;
+use crate::output::Output;
 use crate::output::table::{Table, fields, list};
+use crate::receipt::event;
+
+/// A loan with its health.
+#[derive(Serialize)]
+pub struct WithHealth {
+    #[serde(flatten)]
+    pub inner: LoanResponse,
+    pub health: LoanHealth,
+}
 
 /// Formats an annual rate in basis points as a percentage.
 pub fn yearly(bps: Uint128) -> String {
@@ -23,11 +37,7 @@ pub fn yearly(bps: Uint128) -> String {
 
 /// Whether a maturity's notes trade, or why not.
 pub fn state(context: &Context, maturity: &DateResponse) -> String {
-    match &maturity.closed {
-        None => "open".into(),
-        Some(refusal) if refusal.code == RefusalCode::Paused => context.with_symbols(&refusal_text(refusal)),
-        Some(refusal) => context.with_symbols(&refusal.message),
-    }
+    maturity.closed.as_ref().map_or("open".into(), |refusal| why_closed(context, refusal))
 }
 
 pub fn dates(context: &Context, response: &DatesResponse, offers: &Offers) -> Result<String, Failure> {
@@ -72,14 +82,18 @@ pub fn date(context: &Context, response: &DateResponse, offers: &Offers) -> Resu
     ]))
 }
 
-pub fn loans(context: &Context, loans: &[WithHealth<LoanResponse>], now: u64) -> Result<Table, Failure> {
+pub fn loans(context: &Context, loans: &[WithHealth], now: u64) -> Result<Table, Failure> {
     let mut rows = Vec::new();
     for WithHealth { inner: loan, health } in loans {
         rows.push([
             loan.borrower.to_string(),
             context.show_amount(&loan.asset, loan.loan.collateral),
             context.show_token("usdm", loan.due)?,
-            if loan.late_after.is_some_and(|time| time < now) { "overdue".into() } else { ratio(health) },
+            if loan.late_after.is_some_and(|time| time < now) {
+                "overdue".into()
+            } else {
+                health_ratio(health)
+            },
             liquidation_price(health),
             loan.late_after.map_or("not during a recovery".into(), utc),
         ]);
@@ -109,12 +123,15 @@ pub fn collateral(context: &Context, response: &CollateralResponse) -> Result<Ta
     Ok(list(&["asset", ">class", ">debt", ">cap", "new debt"], rows))
 }
 
-pub fn lend_receipt(context: &Context, date: u64, receipt: &LendReceipt) -> Result<Table, Failure> {
-    Ok(fields([
-        ("you pay now", context.show_token("usdm", receipt.cost)?),
-        ("you get", format!("{} on {}", context.show_token("usdm", receipt.notes)?, day(date))),
-        ("yield", yearly(receipt.yearly)),
-    ]))
+/// A transaction buys only the `least` notes, and is refunded what they do not cost.
+pub fn lend_receipt(date: u64, receipt: &LendReceipt, least: Option<Uint128>) -> Table {
+    let rows = [
+        ("you pay now", Some(usdm(receipt.cost))),
+        ("you get", Some(format!("{} on {}", usdm(receipt.notes), day(date)))),
+        ("at least", least.map(usdm)),
+        ("yield", Some(yearly(receipt.yearly))),
+    ];
+    fields(rows.into_iter().filter_map(|(name, value)| Some((name, value?))))
 }
 
 pub fn sell_receipt(context: &Context, receipt: &SellReceipt, min: Uint128) -> Result<Table, Failure> {
@@ -154,13 +171,13 @@ pub fn provide_receipt(
     ]))
 }
 
-pub fn borrow_receipt(context: &Context, quote: &WithHealth<BorrowReceipt>) -> Result<Table, Failure> {
-    let WithHealth { inner: receipt, health } = quote;
+pub fn borrow_receipt(context: &Context, quote: &Borrowing) -> Result<Table, Failure> {
+    let Borrowing { receipt, health } = quote;
     Ok(fields([
         ("you get now", context.show_token("usdm", receipt.usdm)?),
         ("cost", yearly(receipt.yearly)),
         ("your debt at maturity", context.show_token("usdm", receipt.loan.debt)?),
-        ("health", ratio(health)),
+        ("health", health_ratio(health)),
         ("liquidation price", liquidation_price(health)),
     ]))
 }
@@ -205,4 +222,17 @@ pub fn liquidate_receipt(
         ("you get", context.show_amount(collateral, receipt.taken)),
         ("remaining debt", context.show_token("usdm", receipt.loan.debt)?),
     ]))
+}
+
+pub fn payouts(context: &Context, tx: &Included) -> Option<Output> {
+    let received =
+        [event::all::<TermWithdrawn>(tx), event::all::<NotesPaid>(tx), event::all::<CollateralClaimed>(tx)];
+    event::listed(received.into_iter().flatten().collect(), [">received", "for"], |event| {
+        let amount = match event.text("asset") {
+            "" => event.token(context, "usdm", "usdm"),
+            _ => event.amount(context, "amount", "asset"),
+        };
+        let source = if event.text("units").is_empty() { "notes" } else { "pool shares" };
+        [amount, source.into()]
+    })
 }

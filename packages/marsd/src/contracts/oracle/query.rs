@@ -2,8 +2,8 @@ use clap::Subcommand;
 use mars_client::io::json::json_of;
 use mars_client::network::names::ORACLE;
 use mars_format::figures::{count, grouped, length, percent, span, utc};
+use mars_format::pauses::until;
 use mars_inspect::oracle::reports::{Ignored, reports, sources, why_no_price};
-use mars_inspect::switches::until;
 use mars_types::oracle::Source;
 use mars_types::{AssetUnchecked, Price};
 

@@ -228,7 +228,7 @@ impl Feed {
         let mut sent = Vec::new();
         for (name, signer) in signers {
             let messages = vec![feed_message(signer.address().as_ref(), oracle, quotes, time)?];
-            let txhash = match self.flags.plan(context, signer, None, messages).await {
+            let txhash = match self.flags.prepare(context, signer, None, messages).await {
                 Ok(plan) => signer.broadcast(&plan.messages, &plan.options, &report).await,
                 Err(Failure::Client(error)) => Err(*error),
                 Err(failure) => return Err(failure),
@@ -286,8 +286,14 @@ impl Feed {
     async fn submit_for(&self, context: &Context, oracle: &str, quotes: &[Quote], from: &str) -> Outcome {
         let time = context.now().await?;
         let flags = self.flags.clone();
-        let args =
-            TxArgs { from: from.into(), on_behalf_of: None, impersonate: false, flags, no_wait: false };
+        let args = TxArgs {
+            from: from.into(),
+            on_behalf_of: None,
+            impersonate: false,
+            flags,
+            no_wait: false,
+            gifts: Default::default(),
+        };
         let draft = Draft::of(vec![feed_message(args.sender(context)?.as_ref(), oracle, quotes, time)?]);
         submit(context, &args, draft).await
     }

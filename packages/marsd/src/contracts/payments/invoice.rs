@@ -9,6 +9,7 @@ use mars_client::checkout::invoice::SignedInvoice;
 use mars_client::io::atomic_file;
 use mars_client::io::moment::Moment;
 use mars_client::network::names::PAYMENTS;
+use mars_client::plan::Reason;
 use mars_types::payments::{self, PayReceipt, QueryMsg};
 use mars_types::{AssetUnchecked, RefusalCode, Simulation};
 use qrcode::render::svg;
@@ -23,7 +24,7 @@ use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::fields;
-use crate::submit::gifts::refused_payee;
+
 use crate::submit::terms::Gift;
 
 #[derive(Debug, Args)]
@@ -85,10 +86,7 @@ impl Invoice {
         let issued = details.issue(&till, &status.chain_id, &contract, invoice)?;
         assert_payable(context, &issued.signed, &self.till, self.gift).await?;
         if let Some(twin) = payment_of(context, self.merchant, &id).await?.payment {
-            return Err(Failure::Guarded {
-                message: format!("the invoice {} has already been paid", twin.invoice),
-                hint: "every invoice needs its own --id".into(),
-            });
+            return Err(context.declined(Reason::InvoicePaid(twin.invoice)));
         }
         let link = issued.link(&self.page);
         // The lowest level of error correction gives the smallest code.
@@ -137,11 +135,9 @@ async fn assert_payable(
         };
         Failure::WouldRefuse { refusal: Box::new(refusal), advice }
     })?;
-    match refused_payee(context, receipt.payout.as_str()).filter(|_| !gift.gift) {
-        Some(payout) => Err(Failure::Guarded {
-            message: format!("payments to merchant {merchant} go to {payout}, where they are lost"),
-            hint: "change the shop's payout address; to issue the invoice anyway, add --gift".into(),
-        }),
-        None => Ok(()),
-    }
+    context
+        .payments()
+        .check_payout(merchant, receipt.payout.as_str(), gift.gift)
+        .await
+        .map_err(|declined| context.declined(declined))
 }

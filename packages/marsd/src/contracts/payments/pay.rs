@@ -20,10 +20,10 @@ use super::show::{paid, payment_expected};
 use crate::context::Context;
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
-use crate::submit::balance::Funds;
 use crate::submit::flags::TxArgs;
 use crate::submit::terms::{Gift, PriceArgs};
 use crate::submit::{Draft, submit};
+use mars_client::coins::Funds;
 
 #[derive(Debug, Args)]
 pub struct Pay {
@@ -50,8 +50,7 @@ pub struct Pay {
 impl Pay {
     pub async fn run(self, context: &Context) -> Outcome {
         let signed = SignedInvoice::parse(&self.link).map_err(|error| Failure::usage(error.to_string()))?;
-        let refund_to =
-            self.refund_to.as_deref().map(|account| self.gift.payee(context, account)).transpose()?;
+        let refund_to = self.refund_to.as_deref().map(|account| context.address(account)).transpose()?;
         let network = context.network_file()?;
         check_network(context, &signed).await?;
         let offer = self.with.as_deref().map(|with| context.amount(with)).transpose()?;
@@ -67,8 +66,12 @@ impl Pay {
         }
         let shop = context.payments().merchant(signed.invoice.merchant).await?;
         let details = Details::verify(&self.link, &signed, &shop.details.keys)?;
-        self.gift.payee(context, shop.details.payout.as_str())?;
 
+        context
+            .payments()
+            .check_payout(signed.invoice.merchant, shop.details.payout.as_str(), self.gift.gift)
+            .await
+            .map_err(|declined| context.declined(declined))?;
         let offer = offer.unwrap_or(Amount { value: due, asset: context.asset(&usdm.to_string())? });
         let asset = AssetUnchecked::from(&offer.asset);
         let (quote, amount) = if asset == usdm {
@@ -92,7 +95,12 @@ impl Pay {
         let receipt = Box::new(move |context: &Context, tx: &Included| {
             paid(context, tx).map(|paid| with_details(paid, &details))
         });
-        submit(context, &self.tx, Draft { messages, expected: Some(expected), receipt }).await
+        submit(
+            context,
+            &self.tx.accepting(self.gift),
+            Draft::of(messages).expecting(expected).with_receipt(receipt),
+        )
+        .await
     }
 
     /// The way to get the USDM, and what to send: its cost plus slippage, as far as `--with` and the balance allow.
@@ -106,7 +114,9 @@ impl Pay {
         let all = compare_payments(context, &asset, due).await?;
         let goal = format!("pay this invoice with {}", offer.asset.symbol);
         let quote = price::choose(context, &all, &self.price.limits(Purpose::Payment), &goal)?;
-        let max = Funds::query(context, &self.tx, &asset).await?.affordable(quote.pays.amount, offer.value);
+        let max = Funds::query(context, self.tx.sender(context)?.as_ref(), &asset)
+            .await?
+            .affordable(quote.pays.amount, offer.value);
         Ok((quote.clone(), with_margin(context, quote, self.slippage.fraction(), max).await?))
     }
 }

@@ -47,7 +47,6 @@ impl Payments {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Merchants => {
-                let contract = context.contract(PAYMENTS)?;
                 let answer = MerchantsResponse { merchants: context.payments().all_merchants().await? };
                 Ok(Output::new(json_of(&answer)?, merchants(context, &answer.merchants)?))
             }

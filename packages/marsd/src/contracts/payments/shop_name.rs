@@ -4,19 +4,20 @@ use unicode_normalization::char::is_combining_mark;
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 use unicode_security::{GeneralSecurityProfile, MixedScript, skeleton};
 
+use crate::context::Context;
+
 /// The form to store, so that a name is the same however its accents were typed.
 pub fn normalized(name: &str) -> String {
     name.nfc().collect()
 }
 
-/// The name in quotes, followed by a warning if it could be mistaken for another. Put it last in its line, after a
-/// word of ours: right-to-left text takes the numbers that follow it along.
-pub fn shown(name: &str) -> String {
-    let quoted = quoted(name);
-    match suspicion(name) {
-        Some(reason) => format!("{quoted}\nwarning: this name {reason}: \"{}\"", name.escape_default()),
-        None => quoted,
+/// The name in quotes. Warns if it could be mistaken for another. Put it last in its line, after a word of ours:
+/// right-to-left text takes the numbers that follow it along.
+pub fn shown(context: &Context, name: &str) -> String {
+    if let Some(reason) = suspicion(name) {
+        context.warn(format!("this name {reason}: \"{}\"", name.escape_default()));
     }
+    quoted(name)
 }
 
 /// A shop's text in quotes that it cannot leave.

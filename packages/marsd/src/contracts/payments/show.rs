@@ -20,16 +20,16 @@ pub fn merchants(context: &Context, merchants: &[MerchantResponse]) -> Result<Ta
             merchant.merchant.to_string(),
             merchant.details.payout.to_string(),
             context.show_token("usdm", merchant.paid)?,
-            shop_name::shown(&merchant.details.name),
+            shop_name::shown(context, &merchant.details.name),
         ]);
     }
     Ok(list(&[">merchant", "payout", ">paid", "name"], rows))
 }
 
-pub fn merchant_set(_: &Context, tx: &Included) -> Option<Output> {
+pub fn merchant_set(context: &Context, tx: &Included) -> Option<Output> {
     let receipt = event::first::<events::MerchantSet>(tx)?;
     let rows = ["merchant", "owner", "payout"].map(|name| (name, receipt.text(name).to_string()));
-    let name = ("name", shop_name::shown(receipt.text("name")));
+    let name = ("name", shop_name::shown(context, receipt.text("name")));
     Some(receipt.with(fields(rows.into_iter().chain([name]))))
 }
 
@@ -65,7 +65,7 @@ pub fn payment_expected(
         Funding::Mint => (Some("mint"), ("mints with", format!("{sent}; the change is in USDM"))),
     };
     let table = fields([
-        ("shop", shop_name::shown(name)),
+        ("shop", shop_name::shown(context, name)),
         ("merchant", shop.merchant.to_string()),
         ("payout", payout.to_string()),
         ("invoice", invoice.id.clone()),

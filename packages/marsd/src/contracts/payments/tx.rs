@@ -119,22 +119,22 @@ impl Payments {
                 let contract = context.contract(PAYMENTS)?;
                 let messages = vec![send_token(context, &tx, token, contract, usdm.value, &hook)?];
                 let receipt = Box::new(show_income::<events::Refunded>);
-                let draft = Draft { messages, expected: None, receipt };
+                let draft = Draft::of(messages).with_receipt(receipt);
                 return submit(context, &tx, draft).await;
             }
             Self::Open { name, tills, payout, gift, tx } => {
-                let payout = payout.map(|account| gift.payee(context, &account)).transpose()?;
+                let payout = payout.map(|account| context.address(&account)).transpose()?;
                 let msg = ExecuteMsg::OpenMerchant {
                     name: normalized(&name),
                     payout,
                     keys: keys(context, &tills)?,
                 };
                 let receipt = Box::new(merchant_set);
-                return execute(context, &tx, PAYMENTS, &msg, receipt).await;
+                return execute(context, &tx.accepting(gift), PAYMENTS, &msg, receipt).await;
             }
             Self::Update { merchant, name, tills, payout, gift, owner, tx } => {
                 let keys = if tills.is_empty() { None } else { Some(keys(context, &tills)?) };
-                let payout = payout.map(|account| gift.payee(context, &account)).transpose()?;
+                let payout = payout.map(|account| context.address(&account)).transpose()?;
                 let owner = owner.map(|account| context.address(&account)).transpose()?;
                 if let Some(owner) = &owner
                     && owner != tx.sender(context)?.as_ref()
@@ -144,13 +144,13 @@ impl Payments {
                 }
                 let name = name.as_deref().map(normalized);
                 let msg = ExecuteMsg::UpdateMerchant { merchant, name, payout, keys, owner };
-                return execute(context, &tx, PAYMENTS, &msg, Box::new(merchant_set)).await;
+                return execute(context, &tx.accepting(gift), PAYMENTS, &msg, Box::new(merchant_set)).await;
             }
             Self::Accept { merchant, payout, gift, tx } => {
-                let payout = payout.map(|account| gift.payee(context, &account)).transpose()?;
+                let payout = payout.map(|account| context.address(&account)).transpose()?;
                 let msg = ExecuteMsg::AcceptMerchant { merchant, payout };
                 let receipt = Box::new(merchant_set);
-                return execute(context, &tx, PAYMENTS, &msg, receipt).await;
+                return execute(context, &tx.accepting(gift), PAYMENTS, &msg, receipt).await;
             }
             Self::SetFee { fee, tx } => (ExecuteMsg::SetFee { fee: Bps(fee) }, tx),
             Self::Pause(tx) => (ExecuteMsg::Pause { switch }, tx),

@@ -1,16 +1,15 @@
 //! Says why a trade does not go through, and what would.
 
-use mars_client::trade::{Comparison, Declined, Limits, Purpose, Unavailable, Way};
-use mars_format::figures::amount_text;
+use mars_client::trade::{Comparison, Limits, NoQuote, Purpose, Unavailable, Way};
+use mars_format::figures::{amount_text, amounts, dollars, points};
 use mars_format::refusal::refusal_text_about;
 
-use super::show::{amounts, dollars, points};
 use crate::context::Context;
 use crate::failure::Failure;
 
 pub(super) fn explain(
     context: &Context,
-    reason: Declined,
+    reason: NoQuote,
     all: &Comparison,
     limits: &Limits,
     goal: &str,
@@ -18,16 +17,16 @@ pub(super) fn explain(
     let mut options = if limits.purpose == Purpose::Exit { vec![] } else { alternatives(context, all) };
     let advice = (!options.is_empty()).then(|| options.join(", or "));
     match reason {
-        Declined::Refused(refusal) => Failure::WouldRefuse { refusal, advice },
-        Declined::NoWay => {
+        NoQuote::Refused(refusal) => Failure::WouldRefuse { refusal, advice },
+        NoQuote::NoWay => {
             let advice = advice.map(|advice| format!("; you can {advice}")).unwrap_or_default();
             Failure::usage(match limits.way {
                 Some(way) => format!("--way {way} cannot {goal}{advice}"),
                 None => format!("neither the pools nor the treasury can {goal}{advice}"),
             })
         }
-        Declined::Impact { impact, max_impact } => high_impact(impact, max_impact, options),
-        Declined::PoorPrice { loss, max_loss, by_impact } => {
+        NoQuote::Impact { impact, max_impact } => high_impact(impact, max_impact, options),
+        NoQuote::PoorPrice { loss, max_loss, by_impact } => {
             let refused = all.treasury_refusal();
             if limits.purpose == Purpose::Payment {
                 options.push("pay with another asset".into());
@@ -46,10 +45,10 @@ pub(super) fn explain(
 }
 
 /// Like [`explain`], for a trade with one pool.
-pub(super) fn explain_pool(reason: Declined) -> Failure {
+pub(super) fn explain_pool(reason: NoQuote) -> Failure {
     match reason {
-        Declined::Impact { impact, max_impact } => high_impact(impact, max_impact, vec![]),
-        Declined::PoorPrice { loss, max_loss, by_impact } => {
+        NoQuote::Impact { impact, max_impact } => high_impact(impact, max_impact, vec![]),
+        NoQuote::PoorPrice { loss, max_loss, by_impact } => {
             let options = by_impact.then(|| "try a smaller amount".into());
             poor_price(loss, max_loss, by_impact, "", Vec::from_iter(options))
         }
@@ -68,7 +67,7 @@ fn poor_price(loss: i64, max_loss: i64, by_impact: bool, cause: &str, mut option
 }
 
 /// The hint that names the flag for a loss of this many basis points.
-pub(super) fn accept_loss(loss: i64) -> String {
+fn accept_loss(loss: i64) -> String {
     format!("accept the loss with --max-loss {}", whole_percent(loss))
 }
 

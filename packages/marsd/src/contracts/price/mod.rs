@@ -1,20 +1,19 @@
 //! The price check of every command that trades. `mars_client::trade` has the rule, and this module puts it in words.
 
 pub mod declined;
-pub mod show;
+
 mod warn;
 
 use cosmwasm_std::Uint128;
 use mars_client::trade::{self, Comparison, Deal, Limits, PoolLoss, Prices, Purpose, Quote, WARN_LOSS};
 use mars_client::{Error, Kind};
-use mars_format::percent::Percent;
 use mars_types::{Asset, AssetUnchecked};
 use serde_json::json;
 
-use self::show::{amounts, points};
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::Output;
+use mars_format::figures::{amounts, points};
 
 /// Takes the best route within the limits, and prints its warnings. `goal` is for errors, like "turn 5USDM
 /// into USDC".
@@ -63,22 +62,6 @@ pub fn check_pool(context: &Context, trade: PoolLoss, limits: &Limits) -> Result
     Ok(())
 }
 
-/// For a loss that no default allows: warns of it if `--max-loss` covers it, and refuses it otherwise.
-pub fn require_consent(
-    context: &Context,
-    loss: i64,
-    max_loss: Option<Percent>,
-    message: String,
-    alternative: &str,
-) -> Result<(), Failure> {
-    if max_loss.is_none_or(|max| loss > max.points()) {
-        let hint = format!("{alternative}, or {}", declined::accept_loss(loss));
-        return Err(Failure::Guarded { message, hint });
-    }
-    context.warn(message);
-    Ok(())
-}
-
 /// The prices that a check under these limits goes by.
 pub async fn prices(context: &Context, assets: &[Asset], limits: &Limits) -> Result<Prices, Failure> {
     let prices = Prices::query(context, assets).await;
@@ -97,7 +80,7 @@ pub fn strictest(context: &Context, own: Uint128, quote: &Quote, limits: &Limits
 pub fn raise_minimum(context: &Context, own: Uint128, least: Uint128, asset: &AssetUnchecked) -> Uint128 {
     if least > own {
         let least = context.show_amount(asset, least);
-        context.say(format!("note: the limit on loss raises your minimum to {least}; see --max-loss"));
+        context.note(format!("the limit on loss raises your minimum to {least}; see --max-loss"));
     }
     own.max(least)
 }

@@ -1,10 +1,9 @@
 //! Prints a quote's warnings.
 
 use mars_client::trade::{Coverage, Quote, WARN_LOSS, Warning, Way};
-use mars_format::figures::percent;
+use mars_format::figures::{amounts, dollars, percent, points};
 use mars_types::Asset;
 
-use super::show::{amounts, dollars, points};
 use crate::context::Context;
 
 pub fn of(context: &Context, quote: &Quote) {

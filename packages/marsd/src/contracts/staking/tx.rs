@@ -191,6 +191,6 @@ async fn claim(context: &Context, restake: bool, tx: &TxArgs) -> Outcome {
     let staking = context.contract(STAKING)?;
     let msg = ExecuteMsg::Claim { restake };
     let message = mars_client::tx::message::execute(sender.as_ref(), staking, &msg, vec![])?;
-    let draft = Draft { messages: vec![message], expected, receipt: Box::new(claimed) };
+    let draft = Draft::of(vec![message]).expecting(expected).with_receipt(claimed);
     submit(context, tx, draft).await
 }

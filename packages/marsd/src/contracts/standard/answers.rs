@@ -1,8 +1,9 @@
 //! Responses that several contracts share: simulations, invariants, pauses.
 
 use mars_client::io::json::json_of;
+use mars_client::protocol::pauses::switches::name as switch_name;
+use mars_format::pauses::{stops, until};
 use mars_format::refusal::refusal_text;
-use mars_inspect::switches::{name as switch_name, stops, until};
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::{InvariantsResponse, Simulation};
 use serde::Serialize;

@@ -5,7 +5,7 @@ use mars_types::swap::{Fee, Switch};
 
 use crate::contracts::standard::roles::Roles;
 use crate::submit::flags::TxArgs;
-use crate::submit::terms::{Limits, PriceArgs, Terms};
+use crate::submit::terms::{Gift, Limits, PriceArgs, Terms};
 
 #[derive(Debug, Subcommand)]
 pub enum Swap {
@@ -123,6 +123,8 @@ pub enum Swap {
     SetFeeCollector {
         /// Account: an address, a key name or a contract name
         collector: String,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tx: TxArgs,
     },

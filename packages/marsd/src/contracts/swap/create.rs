@@ -60,7 +60,7 @@ async fn accepted_fee(
             hint: "raise --max-creation-fee".into(),
         });
     }
-    context.say_before_asking(format!("creation fee: {shown}"));
+    context.printer.before_asking(format!("creation fee: {shown}"));
     Ok(Some(fee))
 }
 

@@ -53,7 +53,7 @@ pub async fn provide(context: &Context, args: Provide) -> Outcome {
     let messages = messages.into_iter().map(|(message, ..)| message).collect();
     let expected = Some(Output::new(json_of(&receipt)?, provide_receipt(&receipt)));
     let receipt = Box::new(move |context: &Context, tx: &Included| provided(context, &pool, tx));
-    submit(context, &args.tx, Draft { messages, expected, receipt }).await
+    submit(context, &args.tx, Draft::of(messages).expecting(expected).with_receipt(receipt)).await
 }
 
 pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
@@ -92,7 +92,7 @@ pub async fn withdraw(context: &Context, args: Withdraw) -> Outcome {
     let message = send(context, &terms.tx, pool.lp_token.as_str(), lp, &hook)?;
     let expected = Some(Output::new(json_of(&receipt)?, withdraw_receipt(context, &pool, &receipt)));
     let receipt = Box::new(move |context: &Context, tx: &Included| withdrawn(context, &pool, tx));
-    submit(context, &terms.tx, Draft { messages: vec![message], expected, receipt }).await
+    submit(context, &terms.tx(), Draft::of(vec![message]).expecting(expected).with_receipt(receipt)).await
 }
 
 async fn prices_of(context: &Context, pool: &PoolResponse, limits: &Limits) -> Result<Prices, Failure> {
@@ -104,6 +104,6 @@ pub async fn collect_fees(context: &Context, pools: Vec<u32>, tx: &TxArgs) -> Ou
     let sender = tx.sender(context)?;
     let swap = context.contract(SWAP)?;
     let message = message::execute(sender.as_ref(), swap, &ExecuteMsg::CollectFees { pools }, vec![])?;
-    let draft = Draft { messages: vec![message], expected: None, receipt: Box::new(collected) };
+    let draft = Draft::of(vec![message]).with_receipt(collected);
     submit(context, tx, draft).await
 }

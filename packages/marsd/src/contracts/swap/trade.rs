@@ -12,16 +12,18 @@ use super::tx::receipt_or_refusal;
 use crate::context::Context;
 use crate::context::assets::amount_of_asset;
 use crate::contracts::price;
-use crate::contracts::price::show::points;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::submit::balance::Funds;
 use crate::submit::max::submit_spending;
 use crate::submit::{Draft, submit};
+use mars_client::coins::Funds;
+use mars_format::figures::points;
 
 pub async fn sell(context: &Context, args: Sell) -> Outcome {
-    submit_spending(context, &args.terms.tx, &args.amount, async |amount| sale(context, &args, amount).await)
-        .await
+    submit_spending(context, &args.terms.tx(), &args.amount, async |amount| {
+        sale(context, &args, amount).await
+    })
+    .await
 }
 
 async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Failure> {
@@ -40,9 +42,9 @@ async fn sale(context: &Context, args: &Sell, amount: &str) -> Result<Draft, Fai
         None => terms.limits.slippage.below(receipt.ask.amount),
     };
     let mut order = terms.order(context).await?;
-    order.miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
+    order.miner = args.miner.as_deref().map(|miner| context.address(miner)).transpose()?;
     let message = order.sell(&offer, amount.value, quote.route, min_out)?;
-    Ok(Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) })
+    Ok(Draft::of(vec![message]).expecting(expected).with_receipt(swapped))
 }
 
 pub async fn buy(context: &Context, args: Buy) -> Outcome {
@@ -63,12 +65,13 @@ pub async fn buy(context: &Context, args: Buy) -> Outcome {
         Some(most) => most.min(by_loss.unwrap_or(most)),
         None => terms.limits.slippage.above(cost),
     };
-    let value = Funds::query(context, &terms.tx, &offer).await?.affordable(cost, max);
+    let value =
+        Funds::query(context, terms.tx.sender(context)?.as_ref(), &offer).await?.affordable(cost, max);
     let mut order = terms.order(context).await?;
-    order.miner = args.miner.as_deref().map(|miner| terms.gift.holder(context, miner)).transpose()?;
+    order.miner = args.miner.as_deref().map(|miner| context.address(miner)).transpose()?;
     let message = order.buy(&offer, value, quote.route, target.value)?;
-    let draft = Draft { messages: vec![message], expected: Some(expected), receipt: Box::new(swapped) };
-    submit(context, &terms.tx, draft).await
+    let draft = Draft::of(vec![message]).expecting(expected).with_receipt(swapped);
+    submit(context, &terms.tx(), draft).await
 }
 
 /// The swap's appraisal and its preview, if its price is within the limits.

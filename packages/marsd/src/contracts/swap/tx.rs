@@ -62,9 +62,9 @@ impl Swap {
                 (ExecuteMsg::RampAmplification { pool, target, end }, tx)
             }
             Self::StopRamp { pool, tx } => (ExecuteMsg::StopRamp { pool }, tx),
-            Self::SetFeeCollector { collector, tx } => {
+            Self::SetFeeCollector { collector, gift, tx } => {
                 let fee_collector = Some(context.address(&collector)?);
-                (ExecuteMsg::UpdateConfig { fee_collector, lp_code_id: None }, tx)
+                (ExecuteMsg::UpdateConfig { fee_collector, lp_code_id: None }, tx.accepting(gift))
             }
             Self::SetMined { pool, dollar, none: _, tx } => {
                 let dollar = dollar.map(|dollar| context.asset_id(&dollar)).transpose()?;

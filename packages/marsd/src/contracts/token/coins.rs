@@ -23,12 +23,18 @@ impl Coins {
                     true => (context.asset(&amount)?, None),
                     false => context.amount(&amount).map(|amount| (amount.asset, Some(amount.value)))?,
                 };
-                let recipient = recipient.map(|account| gift.coin_holder(context, &account)).transpose()?;
-                if let Some(recipient) = &recipient {
-                    gift.unlisted_contract(context, tx.flags.lookup(), recipient).await?;
-                }
+                let recipient = recipient.map(|account| context.address(&account)).transpose()?;
+
                 let (token, msg) = (pair(context, &asset)?.token, ExecuteMsg::ToCoins { amount, recipient });
-                call(context, &tx, token, &msg, vec![], Box::new(show_moved::<events::ToCoins>)).await
+                call(
+                    context,
+                    &tx.accepting(gift),
+                    token,
+                    &msg,
+                    vec![],
+                    Box::new(show_moved::<events::ToCoins>),
+                )
+                .await
             }
             Self::Unlock { amount, tx } => {
                 let amount = context.amount(&amount)?;
@@ -92,5 +98,5 @@ async fn call(
     receipt: Receipt,
 ) -> Outcome {
     let messages = vec![message::execute(tx.sender(context)?.as_ref(), token, msg, funds)?];
-    submit(context, tx, Draft { messages, expected: None, receipt }).await
+    submit(context, tx, Draft::of(messages).with_receipt(receipt)).await
 }

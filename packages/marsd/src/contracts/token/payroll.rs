@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::Args;
 use mars_client::Any;
 use mars_client::coins::Lookup;
+use mars_client::plan::Reason;
 use mars_client::table::Payment;
 use mars_client::tx::message;
 use mars_types::token::ExecuteMsg;
@@ -32,12 +33,13 @@ impl Pay {
             self.payroll.read(context, &self.table, lookup, (MAX_PAYMENTS, "a transaction")).await?;
         // The chain would only report the row at which the money runs out.
         if lookup != Lookup::Nothing
-            && let Some((_, message)) = payroll.shortages(context, sender.as_ref()).await?.pop()
+            && let Some((total, balance)) = payroll.shortages(context, sender.as_ref()).await?.pop()
         {
-            return Err(Failure::Guarded {
-                message,
-                hint: "add funds or shorten the list; nothing was paid".into(),
-            });
+            return Err(context.declined(Reason::ListExceedsFunds {
+                total: total.clone(),
+                payer: sender.to_string(),
+                balance,
+            }));
         }
         let mut messages = vec![];
         for payment in &payroll.table.rows {
@@ -45,7 +47,12 @@ impl Pay {
         }
         let expected = Some(payroll.preview(context));
         let receipt = Box::new(move |context: &Context, _: &_| Some(payroll.preview(context)));
-        submit(context, &self.tx, Draft { messages, expected, receipt }).await
+        submit(
+            context,
+            &self.tx.accepting(self.payroll.gifts.resolve(context)?),
+            Draft::of(messages).expecting(expected).with_receipt(receipt),
+        )
+        .await
     }
 }
 

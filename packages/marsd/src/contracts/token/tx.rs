@@ -23,9 +23,8 @@ pub enum Token {
         /// Message for the receiving contract, JSON
         #[arg(long, value_name = "JSON")]
         msg: Option<String>,
-        /// Accept a recipient where funds are lost: a burn address, or a contract that may credit nobody
-        #[arg(long, conflicts_with = "msg")]
-        gift: bool,
+        #[command(flatten)]
+        gift: Gift,
         #[command(flatten)]
         tokens: Tokens,
     },
@@ -120,13 +119,13 @@ impl Token {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Send { to, msg, gift, tokens } => {
-                let to = context.address(&to)?;
-                let draft = async |amount: &str| {
-                    let gift = Gift { gift: gift || msg.is_some() };
-                    gift.transfer(context, &tokens.tx.flags, &to, amount).await?;
-                    tokens.send(context, to.clone(), amount, msg.as_deref()).await
-                };
-                tokens.submit(context, draft).await
+                let (to, tokens) =
+                    (context.address(&to)?, Tokens { tx: tokens.tx.accepting(gift), ..tokens });
+                tokens
+                    .submit(context, async |amount| {
+                        tokens.send(context, to.clone(), amount, msg.as_deref()).await
+                    })
+                    .await
             }
             Self::Burn(tokens) => tokens.submit(context, async |amount| tokens.burn(context, amount)).await,
             Self::Coins(coins) => coins.run(context).await,

@@ -52,6 +52,6 @@ pub async fn send(
     let sender = tx.sender(context)?;
     let address = context.contract(TREASURY)?;
     let execute = message::execute(sender.as_ref(), address, msg, vec![])?;
-    let draft = Draft { messages: vec![execute], expected, receipt };
+    let draft = Draft::of(vec![execute]).expecting(expected).with_receipt(receipt);
     submit(context, tx, draft).await
 }

@@ -22,7 +22,7 @@ use crate::submit::{Draft, submit};
 
 pub async fn exit(context: &Context, args: Exit) -> Outcome {
     let draft = async |amount: &str| draft_exit(context, &args, amount).await;
-    submit_spending(context, &args.basket.terms.tx, &args.amount, draft).await
+    submit_spending(context, &args.basket.terms.tx(), &args.amount, draft).await
 }
 
 async fn draft_exit(context: &Context, args: &Exit, amount: &str) -> Result<Draft, Failure> {
@@ -55,7 +55,7 @@ pub async fn claim_basket(context: &Context, args: ClaimBasket) -> Outcome {
         }
         None => None,
     };
-    let tx = &args.basket.terms.tx;
+    let tx = &args.basket.terms.tx();
     match args.claim {
         Some(id) => {
             let claim = ExecuteMsg::ClaimBasket { id, amount, basket };
@@ -79,7 +79,7 @@ fn draft_claim(
     let mut order = Order::new(context.network_file()?, tx.sender(context)?.as_ref(), basket.deadline);
     order.recipient = basket.recipient;
     let message = order.exit(amount, basket.min_out, basket.skip)?;
-    Ok(Draft { messages: vec![message], expected, receipt: Box::new(claimed) })
+    Ok(Draft::of(vec![message]).expecting(expected).with_receipt(claimed))
 }
 
 impl BasketArgs {

@@ -30,6 +30,7 @@ pub struct Solvency {
 
 impl Solvency {
     pub async fn query(context: &Context) -> Result<Self, Failure> {
+        context.network_file()?;
         let context = &context.pinned().await?;
         let mut response = context.treasury().solvency().await?;
         let backing = Reserves::query(context, response.usdm_supply).await?;

@@ -23,7 +23,7 @@ use crate::submit::max::submit_spending;
 
 pub async fn mint(context: &Context, trade: Trade) -> Outcome {
     let draft = async |amount: &str| draft_mint(context, &trade, amount).await;
-    submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
+    submit_spending(context, &trade.terms.tx(), &trade.amount, draft).await
 }
 
 async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Draft, Failure> {
@@ -43,11 +43,7 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
         Ok(receipt) => receipt,
         Err(refusal) => {
             if let Some(min_out) = trade.blind_minimum(context, &amount, "usdm", requested).await? {
-                return Ok(Draft {
-                    messages: vec![mint(min_out)?],
-                    expected: None,
-                    receipt: Box::new(minted),
-                });
+                return Ok(Draft::of(vec![mint(min_out)?]).with_receipt(minted));
             }
             trade.show_message(context, &mint(requested.unwrap_or_default())?);
             return Err(Failure::would_refuse(refusal));
@@ -57,12 +53,12 @@ async fn draft_mint(context: &Context, trade: &Trade, amount: &str) -> Result<Dr
     let (quote, min_out) = trade.check(context, deal, amount.value, requested, receipt.usdm).await?;
     let expected = Output::new(json_of(&receipt)?, mint_receipt(context, &receipt)?);
     let expected = Some(price::with_loss(expected, Some(&quote)));
-    Ok(Draft { messages: vec![mint(min_out)?], expected, receipt: Box::new(minted) })
+    Ok(Draft::of(vec![mint(min_out)?]).expecting(expected).with_receipt(minted))
 }
 
 pub async fn redeem(context: &Context, trade: Trade, queue: bool) -> Outcome {
     let draft = async |amount: &str| draft_redemption(context, &trade, amount, queue).await;
-    submit_spending(context, &trade.terms.tx, &trade.amount, draft).await
+    submit_spending(context, &trade.terms.tx(), &trade.amount, draft).await
 }
 
 async fn draft_redemption(
@@ -89,11 +85,7 @@ async fn draft_redemption(
         Err(refusal) => {
             // A minimum does not protect what is queued.
             if !queue && let Some(min_out) = trade.blind_minimum(context, &amount, "xms", requested).await? {
-                return Ok(Draft {
-                    messages: vec![redeem(min_out)?],
-                    expected: None,
-                    receipt: Box::new(redeemed),
-                });
+                return Ok(Draft::of(vec![redeem(min_out)?]).with_receipt(redeemed));
             }
             let advice = budget_advice(context, amount.value, &refusal).await?;
             trade.show_message(context, &redeem(requested.unwrap_or_default())?);
@@ -107,7 +99,7 @@ async fn draft_redemption(
     warn::of_claim(context, &receipt).await;
     let expected = Output::new(json_of(&receipt)?, redeem_receipt(context, &receipt)?);
     let expected = Some(price::with_loss(expected, Some(&quote)));
-    Ok(Draft { messages: vec![redeem(min_out)?], expected, receipt: Box::new(redeemed) })
+    Ok(Draft::of(vec![redeem(min_out)?]).expecting(expected).with_receipt(redeemed))
 }
 
 fn token_asset(context: &Context, contract: &str) -> Result<Asset, Failure> {

@@ -57,8 +57,8 @@ impl Treasury {
             }
             Self::Spend { amount, recipient, gift, tx } => {
                 let Amount { value: amount, asset } = context.amount(&amount)?;
-                let recipient = gift.payee(context, &recipient)?;
-                (ExecuteMsg::Spend { asset: (&asset).into(), amount, recipient }, tx)
+                let recipient = context.address(&recipient)?;
+                (ExecuteMsg::Spend { asset: (&asset).into(), amount, recipient }, tx.accepting(gift))
             }
             Self::VoteChain { proposal, option, tx } => {
                 (ExecuteMsg::VoteChain { proposal, option: option.into() }, tx)
@@ -98,7 +98,10 @@ impl Treasury {
             }
             Self::WithdrawReserve { amount, recipient, gift, tx } => {
                 let amount = of_token(context, &amount, "xms")?.value;
-                (ExecuteMsg::WithdrawReserve { amount, recipient: gift.payee(context, &recipient)? }, tx)
+                (
+                    ExecuteMsg::WithdrawReserve { amount, recipient: context.address(&recipient)? },
+                    tx.accepting(gift),
+                )
             }
             Self::UpdateParams { file, tx } => (ExecuteMsg::UpdateParams { params: params(&file)? }, tx),
             Self::LowerLimits(args) => (ExecuteMsg::LowerLimits { limits: args.limits(context)? }, args.tx),

@@ -2,13 +2,12 @@
 
 use mars_client::trade::warnings::redemption_lags;
 use mars_client::trade::{Deal, appraise};
-use mars_format::figures::{count, decimal};
+use mars_format::figures::{amounts, count, decimal, dollars};
 use mars_types::AssetUnchecked;
 use mars_types::oracle::MarketResponse;
 use mars_types::treasury::{BasketTerms, CancelReceipt, EpochResponse, Queue, RedeemReceipt};
 
 use crate::context::Context;
-use crate::contracts::price::show::{amounts, dollars};
 use crate::failure::Failure;
 
 /// Explains a redemption's loss after XMS has fallen.

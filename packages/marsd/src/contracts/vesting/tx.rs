@@ -142,14 +142,13 @@ impl Vesting {
                 return put_in(context, &tx, &amount, &Cw20HookMsg::Fund { name }).await;
             }
             Self::Assign { name, grants, gift, tx } => {
-                let grants =
-                    grants.iter().map(|text| grant(context, text, gift)).collect::<Result<_, _>>()?;
-                (ExecuteMsg::Assign { name, grants }, tx)
+                let grants = grants.iter().map(|text| grant(context, text)).collect::<Result<_, _>>()?;
+                (ExecuteMsg::Assign { name, grants }, tx.accepting(gift))
             }
             Self::Recover { plan: PlanAmount { name, amount, tx }, recipient, gift, grantor } => {
                 let amount = of_token(context, &amount, "xms")?.value;
                 let to = match recipient {
-                    Some(recipient) => gift.payee(context, &recipient)?,
+                    Some(recipient) => context.address(&recipient)?,
                     None => tx.sender(context)?.to_string(),
                 };
                 let grantor = match address(grantor)? {
@@ -158,8 +157,10 @@ impl Vesting {
                     None => other_grantor(context, &tx, &name).await.unwrap_or_default(),
                 };
                 match grantor {
-                    Some(grantor) => (ExecuteMsg::RecoverFrom { grantor, name, amount, to }, tx),
-                    None => (ExecuteMsg::Recover { name, amount, to }, tx),
+                    Some(grantor) => {
+                        (ExecuteMsg::RecoverFrom { grantor, name, amount, to }, tx.accepting(gift))
+                    }
+                    None => (ExecuteMsg::Recover { name, amount, to }, tx.accepting(gift)),
                 }
             }
             Self::Begin(tx) => (ExecuteMsg::Begin {}, tx),
@@ -191,10 +192,10 @@ async fn put_in(context: &Context, tx: &TxArgs, amount: &str, hook: &Cw20HookMsg
     send_xms(context, tx, VESTING, amount, hook, Box::new(show_event::<events::PlanSet>)).await
 }
 
-fn grant(context: &Context, text: &str, gift: Gift) -> Result<Grant, Failure> {
+fn grant(context: &Context, text: &str) -> Result<Grant, Failure> {
     let (account, amount) =
         text.split_once('=').ok_or_else(|| Failure::usage(format!("{text:?} is not ACCOUNT=AMOUNT")))?;
-    Ok(Grant { account: gift.holder(context, account)?, amount: of_token(context, amount, "xms")?.value })
+    Ok(Grant { account: context.address(account)?, amount: of_token(context, amount, "xms")?.value })
 }
 
 async fn claim(context: &Context, tx: &TxArgs) -> Outcome {

@@ -16,7 +16,7 @@ use crate::output::Output;
 use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
 use crate::submit::payroll::{MAX_PAYMENTS, require_room};
-use crate::submit::terms::{Gift, Gifts};
+use crate::submit::terms::{Gift, NamedGifts};
 use crate::submit::{Draft, coin, submit};
 
 #[derive(Debug, Subcommand)]
@@ -56,7 +56,7 @@ pub struct MultiSend {
     #[arg(long)]
     split: bool,
     #[command(flatten)]
-    gifts: Gifts,
+    gifts: NamedGifts,
     #[command(flatten)]
     tx: TxArgs,
 }
@@ -83,10 +83,10 @@ impl Send {
         };
         let draft = async |amounts: &str| {
             let (from, to) = (tx.sender(context)?, context.address(&to)?);
-            self.gift.transfer(context, &tx.flags, &to, amounts).await?;
+
             Ok(Draft::of(sends(context, from.as_ref(), &to, &context.amounts(amounts)?)?))
         };
-        submit_spending(context, &tx, &amounts, draft).await
+        submit_spending(context, &tx.clone().accepting(self.gift), &amounts, draft).await
     }
 }
 
@@ -97,7 +97,7 @@ impl MultiSend {
             [sender, recipients @ .., amounts] if recipients.len() > 1 => (sender, recipients, amounts),
             _ => return Err(Failure::usage("expected the sender, two or more recipients and an amount")),
         };
-        require_room(recipients.len(), MAX_PAYMENTS, "a transaction")?;
+        require_room(context, recipients.len(), MAX_PAYMENTS, "a transaction")?;
         let tx = signed_by(context, self.tx, sender)?;
         let (from, lookup, mut amounts) = (tx.sender(context)?, tx.flags.lookup(), context.amounts(amounts)?);
         for amount in amounts.iter_mut().filter(|_| self.split) {
@@ -110,11 +110,13 @@ impl MultiSend {
             }
             amount.value = share;
         }
-        let each = amounts.iter().map(ToString::to_string).collect::<Vec<_>>().join(",");
+        let recipients: Vec<_> =
+            recipients.iter().map(|name| context.address(name)).collect::<Result<_, _>>()?;
+        let numbered =
+            (1u64..).zip(&recipients).map(|(number, to)| (format!("recipient {number}"), to.as_str()));
+        self.gifts.check(context, lookup, &numbered.collect::<Vec<_>>()).await?;
         let (mut messages, mut payouts) = (vec![], vec![]);
-        for (number, recipient) in (1u64..).zip(recipients) {
-            let to = context.address(recipient)?;
-            self.gifts.transfer(context, lookup, &format!("recipient {number}"), &to, &each).await?;
+        for to in recipients {
             messages.extend(sends(context, from.as_ref(), &to, &amounts)?);
             let payout =
                 |it: &Amount| Payout { account: to.clone(), asset: (&it.asset).into(), amount: it.value };
@@ -125,7 +127,12 @@ impl MultiSend {
             move |context: &Context| Some(Output::new(json!(summary), summary.text(context).trim_end()));
         let expected = shown(context);
         let receipt = Box::new(move |context: &Context, _: &_| shown(context));
-        submit(context, &tx, Draft { messages, expected, receipt }).await
+        submit(
+            context,
+            &tx.accepting(self.gifts.resolve(context)?),
+            Draft::of(messages).expecting(expected).with_receipt(receipt),
+        )
+        .await
     }
 }
 

@@ -57,13 +57,12 @@ impl Ibc {
     pub async fn run(self, context: &Context) -> Outcome {
         let Self::Transfer(transfer) = self;
         let draft = async |amount: &str| transfer.draft(context, amount).await;
-        submit_spending(context, &transfer.tx, &transfer.amount, draft).await
+        submit_spending(context, &transfer.tx.clone().accepting(transfer.gift), &transfer.amount, draft).await
     }
 }
 
 impl Transfer {
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
-        self.gift.on_remote_chain(&self.to)?;
         let amount = context.amount(amount)?;
         match amount.asset.cw20_address() {
             Some(token) if !self.leaves_as_coin(context, token).await? => {
@@ -99,7 +98,7 @@ impl Transfer {
         let expected = Output::new(json_of(&receipt)?, transfer(context, token, &client, &receipt));
         let bridge = context.contract(BRIDGE)?;
         let messages = vec![send_token(context, &self.tx, token, bridge, amount, &msg)?];
-        Ok(Draft { messages, expected: Some(expected), receipt: Box::new(show_event::<events::BridgedOut>) })
+        Ok(Draft::of(messages).expecting(expected).with_receipt(show_event::<events::BridgedOut>))
     }
 
     /// Sends a coin with the transfer module of the chain.
@@ -120,6 +119,6 @@ impl Transfer {
             timeout_timestamp: timeout.saturating_mul(1_000_000_000),
             memo: self.memo.clone().unwrap_or_default(),
         };
-        Ok(Draft { expected: Some(expected), ..Draft::of(vec![transfer.any()]) })
+        Ok(Draft::of(vec![transfer.any()]).expecting(expected))
     }
 }

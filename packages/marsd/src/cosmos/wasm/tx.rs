@@ -1,6 +1,7 @@
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, Subcommand};
+use mars_client::recipient::Gifts;
 use mars_client::tx::message::{self, Instance};
 use mars_client::tx::wasm;
 use serde_json::value::RawValue;
@@ -11,6 +12,7 @@ use crate::failure::{Failure, Outcome};
 use crate::input::bytes::Salt;
 use crate::input::json_message;
 use crate::submit::flags::TxArgs;
+use crate::submit::terms::Gift;
 use crate::submit::{Draft, coins, submit};
 use crate::wasm_rules;
 
@@ -82,6 +84,8 @@ pub enum Wasm {
         #[arg(long, group = "new_admin")]
         no_admin: bool,
         #[command(flatten)]
+        gift: Gift,
+        #[command(flatten)]
         tx: TxArgs,
     },
 }
@@ -101,6 +105,8 @@ pub struct InstanceArgs {
     /// Coins to send with the message, like 5MARS
     #[arg(long, value_name = "AMOUNTS")]
     pub amount: Option<String>,
+    #[command(flatten)]
+    pub gift: Gift,
 }
 
 impl InstanceArgs {
@@ -134,16 +140,16 @@ impl Wasm {
                 let code = wasm::read(file)?;
                 wasm_rules::check(&code).map_err(|error| Failure::Wasm { file: file.clone(), error })?;
                 let messages = vec![message::store_code(sender, &code)?];
-                Draft { messages, expected: None, receipt: Box::new(stored_code) }
+                Draft::of(messages).with_receipt(stored_code)
             }
             Self::Instantiate { code_id, msg, instance, .. } => {
                 let messages = vec![message::instantiate(sender, instance.instance(context, *code_id, msg)?)];
-                Draft { messages, expected: None, receipt: Box::new(new_contract) }
+                Draft::of(messages).with_receipt(new_contract)
             }
             Self::Instantiate2 { code_id, msg, salt, instance, .. } => {
                 let instance = instance.instance(context, *code_id, msg)?;
                 let messages = vec![message::instantiate2(sender, instance, &salt.bytes()?)];
-                Draft { messages, expected: None, receipt: Box::new(new_contract) }
+                Draft::of(messages).with_receipt(new_contract)
             }
             Self::Execute { contract, msg, amount, .. } => {
                 let funds = funds(context, amount.as_deref())?;
@@ -164,7 +170,13 @@ impl Wasm {
                 Draft::of(vec![message::set_admin(sender, &context.address(contract)?, admin.as_deref())])
             }
         };
-        submit(context, tx, draft).await
+        let gifts = match &self {
+            Self::Instantiate { instance, .. } | Self::Instantiate2 { instance, .. } => instance.gift.into(),
+            Self::SetContractAdmin { gift, .. } => (*gift).into(),
+            // The user has written the whole message.
+            Self::Execute { .. } | Self::Store { .. } | Self::Migrate { .. } => Gifts::Any,
+        };
+        submit(context, &tx.clone().accepting(gifts), draft).await
     }
 }
 

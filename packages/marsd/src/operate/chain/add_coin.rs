@@ -29,7 +29,7 @@ impl AddCoin {
         let warning = self.list_origin(&mut network.mars.chains, &base)?;
         let other_end = self.other_end(context).await?;
         for warning in replaced.into_iter().chain(warning) {
-            context.say_before_asking(format!("warning: {warning}"));
+            context.warn(warning);
         }
 
         let traces = json!([{

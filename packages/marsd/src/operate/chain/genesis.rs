@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use super::pretty;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
+use crate::output::printer::with_warnings;
 use crate::output::table::{fields, list};
 
 fn load(path: &Path) -> Result<(ChainFile, Network), Failure> {
@@ -95,10 +96,6 @@ pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path) -> Outcome {
     let json = json!({"genesis": genesis, "sha256": hash, "network": network, "validators": validators,
         "configure_node": script, "keepers": keepers, "services": services, "warnings": warnings});
     Ok(Output::new(json, text).with_brief(hash))
-}
-
-fn with_warnings(text: String, warnings: &[String]) -> String {
-    warnings.iter().fold(text, |text, warning| text + "\nwarning: " + warning)
 }
 
 fn validator_json(Gentx { operator, validator, moniker, verified, .. }: &Gentx) -> Value {

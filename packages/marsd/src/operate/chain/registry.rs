@@ -49,10 +49,7 @@ pub async fn run(context: &Context, out: &Path) -> Outcome {
 
     // Only these files need a node.
     let ibc = channels::files(context, name, root).await.unwrap_or_else(|failure| {
-        context.say_before_asking(format!(
-            "warning: the registry's _IBC files are missing: {}",
-            failure.message()
-        ));
+        context.warn(format!("the registry's _IBC files are missing: {}", failure.message()));
         BTreeMap::new()
     });
 

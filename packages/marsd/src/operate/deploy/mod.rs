@@ -11,6 +11,7 @@ use mars_client::io::atomic_file;
 use mars_client::io::json::json_of;
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
+use mars_client::plan::Reason;
 use mars_client::tx::{FeeChoice, Signer};
 use mars_client::{AccountId, Error, Mars};
 use mars_deploy::test_accounts;
@@ -120,10 +121,7 @@ impl Deploy {
             "This is {steps} of {all} remaining steps. Sign and broadcast it, then run this command again."
         ));
         if let Some(time) = next.send_by {
-            context.say(format!(
-                "warning: broadcast it before {}, which the file sets with ${{in …}}",
-                utc(time)
-            ));
+            context.warn(format!("broadcast it before {}, which the file sets with ${{in …}}", utc(time)));
         }
         Ok(Output::nothing())
     }
@@ -152,7 +150,7 @@ impl Deploy {
             test_accounts::require_unpublished(network, address, address)?;
         }
         for warning in plan.warnings() {
-            context.say(format!("warning: {warning}"));
+            context.warn(warning);
         }
         let flags = self.paying_flags(context, &plan).await?;
         let own_fee = match self.flags.fee_granter {
@@ -178,13 +176,7 @@ impl Deploy {
     /// Runs the chain's checks before the first transaction, so that the deployment does not fail halfway.
     fn preflight(&self, context: &Context, plan: &Plan, comparison: &Comparison) -> Result<(), Failure> {
         if !comparison.missing_funds.is_empty() {
-            return Err(Failure::Guarded {
-                message: format!(
-                    "the deployer has insufficient funds: {}",
-                    comparison.missing_funds.join("; ")
-                ),
-                hint: "nothing was sent; --dry-run shows the whole plan".into(),
-            });
+            return Err(context.declined(Reason::DeployerFunds(comparison.missing_funds.clone())));
         }
         if self.simulates_uploads(context.network_file()?) {
             return Ok(());
@@ -231,8 +223,8 @@ impl Deploy {
         let key = context.key(plan.deployer())?;
         let steps = table(&plan.steps());
         if !self.flags.yes && context.keyring()?.backend() == Backend::File {
-            context.say_before_asking(steps);
-            context.say_before_asking(match fee {
+            context.printer.before_asking(steps);
+            context.printer.before_asking(match fee {
                 FeeChoice::AtPrice(price) => format!("gas price: {}{}", price.amount, price.denom),
                 FeeChoice::Coins(fee) => format!("fee of each transaction: {}", fee_text(context, fee)),
             });

@@ -8,8 +8,8 @@ use mars_client::network::amount::decimal_text;
 use mars_client::network::names::AIRDROP;
 use mars_client::proposal::{Action, Proposal};
 use mars_client::protocol::airdrop::{Published, Summary};
+use mars_client::recipient::{Recipient, Role};
 use mars_client::table::Layout;
-use mars_client::tx::recipient::is_burn_address;
 use mars_format::figures::count;
 use mars_types::airdrop::MAX_LABEL;
 use serde_json::json;
@@ -23,7 +23,7 @@ use crate::input;
 use crate::output::columns;
 
 impl Build {
-    pub fn run(self, context: &Context) -> Outcome {
+    pub async fn run(self, context: &Context) -> Outcome {
         let Self { label, folder, table, unit, decimal, each, replace, gift } = self;
         check_label(&label)?;
         let folder = folder.map_or_else(|| folder_of(&label), Ok)?;
@@ -31,12 +31,8 @@ impl Build {
             each.map(|each| of_token(context, &each, "xms")).transpose()?.map(|each| each.value.u128());
         let table =
             input::table(table, context.prefix(), Layout { each, unit, mark: decimal, ..Layout::default() })?;
-        let contracts = &context.network_file()?.mars.contracts;
-        for account in table.entries.iter().map(|entry| entry.account.as_str()) {
-            if is_burn_address(account) || contracts.values().any(|deployed| deployed.address == account) {
-                gift.holder(context, account)?;
-            }
-        }
+        let holders = table.entries.iter().map(|entry| Recipient::new(Role::Holder, &entry.account));
+        gift.check(context, &holders.collect::<Vec<_>>()).await?;
         let contract = context.contract(AIRDROP)?;
         let file = folder.join("proposal.toml");
         if !replace && (Published::exists(&folder) || file.exists()) {

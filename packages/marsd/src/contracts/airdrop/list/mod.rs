@@ -65,7 +65,7 @@ pub struct Verify {
 impl Airdrop {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
-            Self::Build(build) => build.run(context),
+            Self::Build(build) => build.run(context).await,
             Self::Verify(verify) => verify.run(context).await,
         }
     }

@@ -24,9 +24,7 @@ pub async fn files(context: &Context, name: &str, root: &str) -> Result<BTreeMap
     let mut channels = BTreeMap::new();
     for (origin, channel) in context.network_file()?.assets.iter().filter_map(last_hop) {
         if *channels.entry(origin).or_insert(channel) != channel {
-            context.say_before_asking(format!(
-                "warning: add {channel}, a second channel to {origin}, to its _IBC file"
-            ));
+            context.warn(format!("add {channel}, a second channel to {origin}, to its _IBC file"));
         }
     }
     let mut files = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! Addresses at which funds are lost, on any chain.
+//! Addresses for which nobody has a key, on any chain.
 
 use crate::AccountId;
 

@@ -1,18 +1,17 @@
 //! All pause switches of the protocol and their state.
 
-use mars_client::network::Network;
-use mars_client::network::names::{
+use crate::network::Network;
+use crate::network::names::{
     AIRDROP, BRIDGE, COLLECTOR, FIXED_INCOME, HYPERLANE, INCENTIVES, MEMBERSHIP, ORACLE, PAYMENTS, STAKING,
     SWAP, TREASURY,
 };
-use mars_client::protocol::{older, pauses};
-use mars_client::{Error, Mars};
-use mars_format::figures::utc;
-use mars_types::Asset;
+use crate::protocol::older;
+use crate::{Error, Mars};
 use mars_types::pause::{PauseEntry, PauseSwitch};
 use serde_json::{Value, json};
 
 /// A pause switch of a contract.
+#[derive(Debug, Clone)]
 pub struct Switch {
     /// The contract's name in the network file.
     pub contract: &'static str,
@@ -23,32 +22,22 @@ pub struct Switch {
 }
 
 impl Switch {
-    /// Describes what does not work while it is paused.
-    pub fn stops(&self, mars: &Mars) -> String {
-        stops(mars, self.contract, &name(&self.id))
-    }
-
-    /// When an active pause ends.
-    pub fn until(&self) -> String {
-        until(self.state.pause.and_then(|pause| pause.until))
-    }
-
     /// The end of an active pause, if it has one.
     pub fn end(&self) -> Option<u64> {
         self.state.pause.filter(|_| self.paused)?.until
     }
 
     /// Whether a guardian can pause it now, or renew its pause.
-    pub async fn may_be_paused(&self, mars: &Mars, now: u64) -> Result<bool, Error> {
+    pub(super) async fn may_be_paused(&self, mars: &Mars, now: u64) -> Result<bool, Error> {
         if !self.paused {
             return Ok(self.state.guardian_rests_until <= now);
         }
         Ok(self.end().is_some() && !self.has_cooldown(mars).await?)
     }
 
-    /// Whether the guardian must wait between two pauses, and so cannot renew one. The stored state does not
+    /// Whether the guardian must wait between two and so cannot renew one. The stored state does not
     /// tell, because another release may have written it.
-    pub async fn has_cooldown(&self, mars: &Mars) -> Result<bool, Error> {
+    pub(super) async fn has_cooldown(&self, mars: &Mars) -> Result<bool, Error> {
         Ok(self.contract == STAKING
             || (self.contract == BRIDGE
                 && self.is_inbound()
@@ -90,7 +79,7 @@ pub async fn all(mars: &Mars) -> Result<Vec<Switch>, Error> {
 }
 
 /// The switches of the contracts that answer, and the other contracts with their failures.
-pub async fn readable(mars: &Mars) -> Result<(Vec<Switch>, Vec<(&'static str, Error)>), Error> {
+pub(super) async fn readable(mars: &Mars) -> Result<(Vec<Switch>, Vec<(&'static str, Error)>), Error> {
     let network = mars.network_file()?;
     let (mut switches, mut broken) = (vec![], vec![]);
     for contract in contracts(network) {
@@ -104,7 +93,7 @@ pub async fn readable(mars: &Mars) -> Result<(Vec<Switch>, Vec<(&'static str, Er
 
 /// Leaves out ended airdrops, and what is not paused in pools of unknown tokens.
 async fn of_contract(mars: &Mars, contract: &'static str) -> Result<Vec<Switch>, Error> {
-    let mut entries = pauses::watched(mars, contract).await?;
+    let mut entries = super::watched(mars, contract).await?;
     if contract == AIRDROP {
         let open = open_campaigns(mars).await?;
         entries.retain(|entry| open.contains(&entry.switch));
@@ -133,52 +122,6 @@ pub fn name(id: &Value) -> String {
         },
         other => other.to_string(),
     }
-}
-
-/// Describes what does not work while `switch` is paused.
-pub fn stops(mars: &Mars, contract: &str, switch: &str) -> String {
-    let symbol = || match Asset::from_key(switch) {
-        Ok(asset) => mars.symbol(&asset),
-        Err(_) => switch.into(),
-    };
-    match (contract, switch) {
-        (TREASURY, "mint") => "minting USDM".into(),
-        (TREASURY, "redeem") => "redeeming USDM".into(),
-        (TREASURY, "settle") => "paying the redemption queue".into(),
-        (TREASURY, "allocate") => "adding treasury liquidity".into(),
-        (TREASURY, _) => format!("minting USDM with {}", symbol()),
-        (STAKING, _) => "staking XMS".into(),
-        (COLLECTOR, "convert") => "converting fees to XMS".into(),
-        (COLLECTOR, _) => "distributing XMS to stakers".into(),
-        (ORACLE, _) => format!("the price of {}", symbol()),
-        (INCENTIVES, "deposit") => "staking LP tokens".into(),
-        (INCENTIVES, _) => "trading rewards".into(),
-        (FIXED_INCOME, "trade") => "trading notes, and new loans".into(),
-        (FIXED_INCOME, _) => "new loans".into(),
-        (MEMBERSHIP, _) => "minting membership tokens".into(),
-        (PAYMENTS, _) => "paying invoices".into(),
-        (AIRDROP, label) => format!("claims of the airdrop {label}"),
-        (BRIDGE, switch) => match switch.split_once(':') {
-            Some(("out", channel)) => format!("outbound transfers over {channel}"),
-            Some((_, channel)) => format!("inbound transfers over {channel}"),
-            None => switch.into(),
-        },
-        (HYPERLANE, switch) => match switch.split_once(':') {
-            Some(("out", domain)) => format!("Hyperlane transfers to domain {domain}"),
-            Some((_, domain)) => format!("Hyperlane returns from domain {domain}"),
-            None => switch.into(),
-        },
-        (_, switch) => match switch.split_once(':') {
-            Some(("swap", pool)) => format!("swaps in pool {pool}"),
-            Some(("provide", pool)) => format!("adding liquidity to pool {pool}"),
-            _ => switch.into(),
-        },
-    }
-}
-
-/// Formats the end of a pause. Without an end, only the owner can lift it.
-pub fn until(end: Option<u64>) -> String {
-    end.map_or("the owner lifts it".into(), utc)
 }
 
 #[cfg(test)]

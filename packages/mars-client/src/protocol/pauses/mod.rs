@@ -1,5 +1,8 @@
 //! The pause switches of the protocol's contracts.
 
+mod emergency;
+pub mod switches;
+
 use mars_types::oracle::{self, SourcesResponse};
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::treasury::{self, SwitchUnchecked};
@@ -10,6 +13,9 @@ use serde_json::{Value, json};
 use crate::protocol::list::PAGE;
 use crate::protocol::pools;
 use crate::{Error, Mars, Result};
+
+pub use self::emergency::{PausedPrices, Unlifted};
+pub use self::switches::Switch;
 
 /// Queries all switches of the contract `name` in the network file, each as it appears in the contract's
 /// messages. Those of the oracle are its assets. Some contracts have none.

@@ -3,9 +3,7 @@
 use cosmwasm_std::Uint128;
 use mars_types::AssetUnchecked;
 
-use crate::context::Context;
-use crate::failure::Failure;
-use crate::submit::flags::TxArgs;
+use crate::{Mars, Result};
 
 /// More than the gas limit of any trade.
 const TRADE_GAS: u64 = 2_500_000;
@@ -18,14 +16,11 @@ pub struct Funds {
 }
 
 impl Funds {
-    pub async fn query(context: &Context, tx: &TxArgs, asset: &AssetUnchecked) -> Result<Self, Failure> {
-        let (coins, sender) = (context.coins(), tx.sender(context)?);
-        let balance = coins.balance(context.chain(), sender.as_ref(), asset).await?;
-        let denom = coins.denom(asset);
-        let accepted =
-            context.network_file()?.fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref());
-        let fee = match accepted {
-            Some(fee) if context.chain().balance(sender.as_ref(), &fee.denom).await?.amount != "0" => {
+    pub async fn query(mars: &Mars, account: &str, asset: &AssetUnchecked) -> Result<Self> {
+        let balance = mars.coins().balance(mars.chain(), account, asset).await?;
+        let denom = mars.coins().denom(asset);
+        let fee = match mars.network().fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref()) {
+            Some(fee) if mars.chain().balance(account, &fee.denom).await?.amount != "0" => {
                 fee.gas_price()?.times(TRADE_GAS)?
             }
             _ => Uint128::zero(),

@@ -12,7 +12,7 @@ use crate::context::Context;
 use crate::failure::Failure;
 
 /// What is signed.
-pub struct Plan {
+pub struct Ready {
     pub messages: Vec<Any>,
     pub options: TxOptions,
 }
@@ -27,28 +27,28 @@ impl TxFlags {
         }
     }
 
-    /// Plans a transaction of `signer`, or one that it sends for an authz `granter`.
-    pub async fn plan(
+    /// Prepares a transaction of `signer`, or one that it sends for an authz `granter`.
+    pub async fn prepare(
         &self,
         context: &Context,
         signer: &Signer,
         granter: Option<&AccountId>,
         messages: Vec<Any>,
-    ) -> Result<Plan, Failure> {
+    ) -> Result<Ready, Failure> {
         let coins = context.coins();
         if coins.pairs().next().is_none() {
             let messages = match granter {
                 Some(_) => vec![authz::exec(signer.address().as_ref(), messages)],
                 None => messages,
             };
-            return Ok(Plan { messages, options: self.current_options(context).await? });
+            return Ok(Ready { messages, options: self.current_options(context).await? });
         }
         let tx = coins.prepare(signer, granter, messages, self.lookup()).await?;
         let Choice { options, shortage } = Fees { context, flags: self, signer, tx: &tx }.choose().await?;
         // For other coins, the exit code of a transaction that fails in its block is released behavior.
         match shortage.filter(|short| coins.pair(&AssetUnchecked::native(&short.fee.denom)).is_some()) {
-            Some(shortage) => Err(shortage.failure(context)),
-            None => Ok(Plan { messages: tx.messages, options }),
+            Some(shortage) => Err(context.declined(shortage.reason())),
+            None => Ok(Ready { messages: tx.messages, options }),
         }
     }
 }

@@ -1,0 +1,237 @@
+//! What borrowers do. Nothing but the contract keeps them from repaying: a poor moment gets only a notice.
+
+use cosmwasm_std::Uint128;
+use mars_types::fixed_income::{
+    BorrowReceipt, Cw20HookMsg, DAY, DateResponse, ExecuteMsg, Loan, LoanResponse, QueryMsg, RepayReceipt,
+    RollReceipt, Size,
+};
+use mars_types::{Asset, AssetAmount, AssetUnchecked, Bps, Refusal, RefusalCode};
+use serde::Serialize;
+
+use super::pool::{Bounded, Terms, Trade};
+use super::{LoanId, Loans};
+use crate::Result;
+use crate::coins::Funds;
+use crate::network::names::FIXED_INCOME;
+use crate::plan::{Advice, Declined, Notice, Planned, Planner, Sender};
+use crate::protocol::value::{Appraiser, LoanHealth, Risk};
+use crate::trade::{Limits, Purpose, trusted, warnings};
+
+/// A new debt, with the health of the loan that it leaves.
+#[derive(Debug, Clone, Serialize)]
+pub struct Borrowing {
+    #[serde(flatten)]
+    pub receipt: BorrowReceipt,
+    pub health: LoanHealth,
+}
+
+/// How much of a loan to repay.
+#[derive(Debug, Clone, Copy)]
+pub enum Repayment {
+    /// As much as this many uusdm pay for.
+    UpTo(Uint128),
+    All,
+    /// Also withdraws the collateral.
+    Close,
+}
+
+impl Loans<'_> {
+    /// Borrows `usdm`, and adds the collateral, which may be zero.
+    pub async fn borrow(
+        self,
+        sender: &Sender,
+        date: u64,
+        usdm: Uint128,
+        collateral: &AssetAmount,
+        terms: &Terms,
+    ) -> Planned<Borrowing> {
+        let mut plan = Planner::new(self.mars, &sender.address);
+        let (asset, borrower) = (collateral.asset.clone().into(), sender.address.clone());
+        let size = Size::Usdm(usdm);
+        let query = QueryMsg::SimulateBorrow { date, asset, borrower, collateral: collateral.amount, size };
+        let receipt: BorrowReceipt = plan.receipt(self.query(&query).await?)?;
+        let trade = Trade::sell(date, receipt.notes, receipt.usdm);
+        plan.check_notes(&[trade], &terms.limits, self.mars.now().await?).await?;
+        let health = plan.health(date, &collateral.asset, receipt.loan).await?;
+        let min_out = trade.usdm.saturating_sub(terms.margin(&trade));
+        plan.secure(date, collateral, trade.notes, min_out, terms.deadline_in(date))?;
+        Ok(plan.finish(Borrowing { receipt, health }))
+    }
+
+    /// Adds collateral to a loan. It needs no node.
+    pub fn add(self, sender: &Sender, date: u64, collateral: &AssetAmount, deadline: u64) -> Planned<()> {
+        let mut plan = Planner::new(self.mars, &sender.address);
+        plan.secure(date, collateral, Uint128::zero(), Uint128::zero(), deadline)?;
+        Ok(plan.finish(()))
+    }
+
+    /// Withdraws collateral from a loan.
+    pub async fn take(self, sender: &Sender, date: u64, collateral: &AssetAmount) -> Planned<()> {
+        let mut plan = Planner::new(self.mars, &sender.address);
+        let (asset, amount) = (AssetUnchecked::from(collateral.asset.clone()), collateral.amount);
+        // Without a loan, the simulation of the transaction gives the better error.
+        if sender.simulates
+            && let Ok(LoanResponse { mut loan, .. }) =
+                self.loan(date, asset.clone(), sender.address.clone()).await
+            && !loan.debt.is_zero()
+        {
+            loan.collateral = loan.collateral.saturating_sub(amount);
+            plan.health(date, &collateral.asset, loan).await?;
+        }
+        plan.call(FIXED_INCOME, &ExecuteMsg::Take { date, asset, amount, recipient: None })?;
+        Ok(plan.finish(()))
+    }
+
+    /// Repays anybody's loan. The bound is the most that it costs. Its loss has no default limit.
+    pub async fn repay(
+        self,
+        sender: &Sender,
+        loan: &LoanId,
+        how_much: Repayment,
+        terms: &Terms,
+    ) -> Planned<Bounded<RepayReceipt>> {
+        let mut plan = Planner::new(self.mars, &sender.address);
+        let max = if let Repayment::UpTo(max) = how_much { max } else { Uint128::MAX };
+        let mut receipt = self.repayment(&mut plan, loan, max).await?;
+        let (date, now, deadline) = (loan.date, self.mars.now().await?, terms.deadline);
+        let (pool, trade) = (self.date(date).await?, Trade::buy(date, receipt.notes, receipt.cost));
+        let margin = terms.margin(&trade).saturating_add(surcharge(&pool, &trade, now, deadline));
+        if !receipt.loan.debt.is_zero() {
+            receipt = self.repayment(&mut plan, loan, max.saturating_sub(margin)).await?;
+        }
+        let (notes, cost) = (receipt.notes, receipt.cost);
+        let limits = Limits { purpose: Purpose::Exit, ..terms.limits };
+        plan.check_notes(&[Trade::buy(date, notes, cost)], &limits, now).await?;
+        plan.notices.extend(lost_interest(&pool, &receipt, now));
+        let (usdm, asset) = (self.mars.usdm()?, loan.asset.clone());
+        let funds = Funds::query(self.mars, &sender.address, &usdm).await?;
+        if funds.balance < cost && sender.simulates {
+            let message = "the repayment costs more than the balance (uusdm)";
+            let refusal = Refusal::new(RefusalCode::Balance, message, cost, funds.balance);
+            return Err(plan.refuse(refusal, Some(Advice::RepayPart)));
+        }
+        let bound = funds.affordable(cost, cost.saturating_add(margin).min(max));
+        let borrower = Some(loan.borrower.clone());
+        let hook = Cw20HookMsg::Repay { date, asset: asset.clone(), borrower, notes, deadline };
+        plan.pay(FIXED_INCOME, &usdm, bound, &hook)?;
+        if let Repayment::Close = how_much {
+            plan.call(
+                FIXED_INCOME,
+                &ExecuteMsg::Take { date, asset, amount: receipt.loan.collateral, recipient: None },
+            )?;
+        }
+        Ok(plan.finish(Bounded { receipt, bound }))
+    }
+
+    /// Rolls the sender's loan over to the maturity `to`. The bound is the new debt, whose surplus the borrower gets.
+    pub async fn roll(
+        self,
+        sender: &Sender,
+        from: u64,
+        to: u64,
+        asset: AssetUnchecked,
+        terms: &Terms,
+    ) -> Planned<Bounded<RollReceipt>> {
+        let mut plan = Planner::new(self.mars, &sender.address);
+        let loan = LoanId { date: from, asset: asset.clone(), borrower: sender.address.clone() };
+        let (borrower, size) = (loan.borrower.clone(), Size::Usdm(Uint128::zero()));
+        let query = QueryMsg::SimulateRoll { from, to, asset: asset.clone(), borrower, size };
+        let receipt: RollReceipt = plan.receipt(self.query(&query).await?)?;
+        let repaid = self.repayment(&mut plan, &loan, Uint128::MAX).await?;
+        let (old, new) =
+            (Trade::buy(from, repaid.notes, receipt.cost), Trade::sell(to, receipt.notes, receipt.usdm));
+        let (now, deadline) = (self.mars.now().await?, terms.deadline_in(to));
+        plan.check_notes(&[old, new], &terms.limits, now).await?;
+        let pool = self.date(from).await?;
+        plan.notices.extend(lost_interest(&pool, &repaid, now));
+        plan.health(to, &trusted(asset.clone()), receipt.loan).await?;
+        // By the deadline, the old debt costs more, and the new notes bring more.
+        let cost_then = new.usdm.saturating_add(surcharge(&pool, &old, now, deadline));
+        let proceeds_then = new.usdm.saturating_add(new.accrual(now, deadline));
+        let needed = new.notes.checked_mul_ceil((cost_then, proceeds_then)).unwrap_or_default();
+        let notes = needed.max(new.notes).saturating_add(terms.margin(&new));
+        plan.call(
+            FIXED_INCOME,
+            &ExecuteMsg::Roll { from, to, asset, notes, min_out: Uint128::zero(), deadline },
+        )?;
+        Ok(plan.finish(Bounded { receipt, bound: notes }))
+    }
+
+    /// An amount larger than any debt repays the loan in full.
+    async fn repayment(
+        self,
+        plan: &mut Planner<'_>,
+        loan: &LoanId,
+        usdm: Uint128,
+    ) -> Result<RepayReceipt, Declined> {
+        let LoanId { date, asset, borrower } = loan.clone();
+        plan.receipt(
+            self.query(&QueryMsg::SimulateRepay { date, asset, borrower, size: Size::Usdm(usdm) }).await?,
+        )
+    }
+}
+
+impl Planner<'_> {
+    /// The health of the loan that the plan leaves, with a notice unless it is safe.
+    async fn health(&mut self, date: u64, asset: &Asset, loan: Loan) -> Result<LoanHealth> {
+        let health = Appraiser::query(self.mars, date).await?.health(asset, loan)?;
+        if health.risk != Risk::Safe && health.liquidation_price.is_some() {
+            self.notice(Notice::Unhealthy { asset: asset.clone(), health });
+        }
+        Ok(health)
+    }
+
+    /// Adds the message that locks collateral and sells notes against it. Only its form for coins names the asset.
+    fn secure(
+        &mut self,
+        date: u64,
+        collateral: &AssetAmount,
+        notes: Uint128,
+        min_out: Uint128,
+        deadline: u64,
+    ) -> Result<()> {
+        let (asset, amount) = (AssetUnchecked::from(collateral.asset.clone()), collateral.amount);
+        let msg =
+            ExecuteMsg::Borrow { date, asset: asset.clone(), notes, min_out, deadline, recipient: None };
+        match asset {
+            AssetUnchecked::Cw20(_) => {
+                let hook = Cw20HookMsg::Borrow { date, notes, min_out, deadline, recipient: None };
+                self.pay(FIXED_INCOME, &asset, amount, &hook)
+            }
+            AssetUnchecked::Native(_) if amount.is_zero() => self.call(FIXED_INCOME, &msg),
+            AssetUnchecked::Native(_) => self.pay(FIXED_INCOME, &asset, amount, &msg),
+        }
+    }
+}
+
+/// How much more a repayment costs at `deadline` if nobody trades: the interest that accrues, and then the late fee.
+fn surcharge(pool: &DateResponse, repayment: &Trade, now: u64, deadline: u64) -> Uint128 {
+    let late_from = pool.date.saturating_add(pool.terms.grace).max(now);
+    let fee = late_fee(repayment.notes, pool.terms.late, deadline.saturating_sub(late_from));
+    repayment.accrual(now, deadline).saturating_add(fee)
+}
+
+/// The late fee of a debt for this time, uusdm.
+fn late_fee(notes: Uint128, daily_fee: Bps, seconds: u64) -> Uint128 {
+    let share = (daily_fee.u128().saturating_mul(seconds.into()), Bps::ONE.u128().saturating_mul(DAY.into()));
+    notes.checked_mul_ceil(share).unwrap_or(Uint128::MAX)
+}
+
+/// Trading stops in a crash, and a repayment then costs face value.
+fn lost_interest(pool: &DateResponse, receipt: &RepayReceipt, now: u64) -> Option<Notice> {
+    let interest = warnings::repayment_discount(pool, receipt.notes, now)?;
+    let is_closing = pool.closed.as_ref().is_some_and(|refusal| refusal.code == RefusalCode::DateClosed);
+    (receipt.cost >= receipt.notes && !interest.is_zero() && !is_closing)
+        .then(|| Notice::LostInterest { interest, closed: pool.closed.clone() })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_late_fee_grows_by_the_second() {
+        let fees = [0, 1, 864].map(|seconds| late_fee(Uint128::new(20_000_000), Bps(10), seconds).u128());
+        assert_eq!(fees, [0, 1, 200]);
+    }
+}
