@@ -117,6 +117,7 @@ pub fn text(mars: &Mars, notice: &Notice) -> String {
             "the treasury has paused {}; if that coin has failed, the guardian should cancel the sale instead",
             mars.symbol(asset)
         ),
+        Notice::UnreadablePause { cause } => format!("the treasury may have paused the sale's coin: {cause}"),
         Notice::BelongsToDao(name) if name == DAO => {
             "this will belong to the MarsDAO; for rewards and votes, use marsd tx staking stake".into()
         }

@@ -25,16 +25,6 @@ impl Percent {
     pub fn points(self) -> i64 {
         mars_client::trade::points(self.0)
     }
-
-    /// `expected` reduced by this percentage, rounded down.
-    pub fn below(self, expected: Uint128) -> Uint128 {
-        expected.mul_floor(Decimal::one().saturating_sub(self.0))
-    }
-
-    /// The amount that equals `expected` after this percentage is deducted, rounded down.
-    pub fn above(self, expected: Uint128) -> Uint128 {
-        expected.checked_div_floor(Decimal::one().saturating_sub(self.0)).unwrap_or(Uint128::MAX)
-    }
 }
 
 impl fmt::Display for Percent {
@@ -81,12 +71,11 @@ mod tests {
         ] {
             assert_eq!(text.parse(), Ok(percent), "{text}");
         }
-        assert_eq!("100".parse::<Percent>().unwrap().below(Uint128::new(7)), Uint128::zero());
+
         for wrong in ["", "%", "-1", "101", "half", "1,5", "5bp"] {
             assert!(wrong.parse::<Percent>().is_err(), "{wrong}");
         }
-        let thousand = Uint128::new(1_000);
-        assert_eq!((SLIPPAGE.below(thousand).u128(), SLIPPAGE.above(thousand).u128()), (995, 1_005));
+
         assert_eq!(SLIPPAGE.to_string(), "0.5");
     }
 

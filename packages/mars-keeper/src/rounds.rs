@@ -106,7 +106,7 @@ impl<'a> Run<'a> {
                 Step::Skip => continue,
                 Step::Batch(_) | Step::End => return Ok(()),
             };
-            let batches = series.spread(tick, batch, max_loans).await;
+            let batches = series.spread(tick.by(self.account.sender()), batch, max_loans).await;
             let outcomes = self.attempt_all(tick, batches.iter().map(|batch| &batch.call).collect()).await;
             // Every outcome counts, even after one that ends the series.
             let ends: Vec<_> =

@@ -9,6 +9,7 @@ use mars_types::swap::Hop;
 use crate::Result;
 use crate::checkout::invoice::SignedInvoice;
 use crate::network::Network;
+use crate::recipient::{self, Check};
 use crate::trade::{Order, Quote, Way};
 use crate::tx::message;
 
@@ -43,6 +44,18 @@ pub struct Payment {
 impl Payment {
     /// The messages of one transaction. Pass them through [`Coins::prepare`](crate::coins::Coins::prepare).
     pub fn messages(self, network: &Network, sender: &str, signed: &SignedInvoice) -> Result<Vec<Any>> {
+        let messages = self.unchecked(network, sender, signed)?;
+        Check::new(network).require_safe_offline(&recipient::in_messages(network, &messages))?;
+        Ok(messages)
+    }
+
+    /// Accepts any account for refunds.
+    pub(crate) fn unchecked(
+        self,
+        network: &Network,
+        sender: &str,
+        signed: &SignedInvoice,
+    ) -> Result<Vec<Any>> {
         let Self { funding, asset, amount, refund_to } = self;
         let (due, deadline) = (signed.invoice.usdm, signed.invoice.expiry);
         let contract = &network.contract("payments")?.address;

@@ -49,7 +49,6 @@ pub use file::{
 };
 pub use plan::{ApplyOptions, Event, Plan, Step, Transaction, Upload};
 pub use safety::{MIN_FEEDERS, allows_test_keys, is_for_tests};
-pub use setup::provide_messages;
 
 use plan::PlannedContract;
 

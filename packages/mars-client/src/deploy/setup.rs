@@ -30,8 +30,6 @@ use crate::network::amount::{Amount, find_asset};
 use crate::tx::message;
 use crate::{Error, Result};
 
-pub use pools::provide_messages;
-
 /// The deployment's messages need no deadline, because they are in one transaction.
 const NO_DEADLINE: u64 = u64::MAX;
 

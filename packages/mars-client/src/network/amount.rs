@@ -3,6 +3,7 @@
 use std::fmt;
 
 use cosmwasm_std::Uint128;
+use mars_types::AssetAmount;
 
 use crate::network::Asset;
 
@@ -33,6 +34,12 @@ pub enum AmountError {
 pub struct Amount {
     pub value: Uint128,
     pub asset: Asset,
+}
+
+impl From<&Amount> for AssetAmount {
+    fn from(amount: &Amount) -> Self {
+        Self { asset: crate::trade::trusted((&amount.asset).into()), amount: amount.value }
+    }
 }
 
 impl Amount {

@@ -10,6 +10,8 @@ use serde::Serialize;
 
 pub use self::notice::{Level, Notice};
 pub use self::reason::{Advice, Reason};
+use crate::chain::Chain;
+use crate::recipient::{self, Check};
 use crate::tx::message;
 use crate::{Any, Error, Mars, Result};
 
@@ -76,7 +78,7 @@ impl<'a> Planner<'a> {
         Self { mars, sender: sender.into(), messages: vec![], notices: vec![] }
     }
 
-    /// For a quote, which has no sender.
+    /// For a quote, which has no sender here.
     pub fn quoting(mars: &'a Mars) -> Self {
         Self::new(mars, "")
     }
@@ -115,6 +117,16 @@ impl<'a> Planner<'a> {
     /// The receipt of a simulation, unless the contract would refuse.
     pub fn receipt<R>(&mut self, simulation: Simulation<R>) -> Result<R, Declined> {
         simulation.result().map_err(|refusal| self.refuse(refusal, None))
+    }
+
+    /// Like [`Planner::finish`], for messages that may name a recipient. Without a `chain`, none is looked up.
+    pub async fn finish_checked<T>(mut self, expected: T, gift: bool, chain: Option<&Chain>) -> Planned<T> {
+        let network = self.mars.network();
+        let recipients = recipient::in_messages(network, &self.messages);
+        match Check::new(network).on(chain).accepting(gift).require_safe(&recipients).await {
+            Ok(_) => Ok(self.finish(expected)),
+            Err(error) => Err(self.decline(Reason::Failed(error))),
+        }
     }
 
     pub fn finish<T>(self, expected: T) -> Plan<T> {

@@ -98,6 +98,10 @@ pub enum Notice {
     TillUnknown(String),
     /// The treasury has paused the coin of a sale that does not know of pauses.
     SaleCoinPaused(Asset),
+    /// The treasury does not say whether it has.
+    UnreadablePause {
+        cause: String,
+    },
     /// A transfer to the contract with this name belongs to the MarsDAO.
     BelongsToDao(String),
 

@@ -3,7 +3,7 @@
 use cosmwasm_std::Uint128;
 use mars_types::{Asset, AssetUnchecked};
 
-use super::{Comparison, Deal, Limits, PoolLoss, Prices, Purpose, Quote, WARN_LOSS, appraise};
+use super::{Comparison, Deal, Limits, Order, PoolLoss, Prices, Purpose, Quote, WARN_LOSS, Way, appraise};
 use crate::plan::{Declined, Notice, Planned, Planner, Reason};
 use crate::{Error, Kind, Mars, Result};
 
@@ -21,6 +21,26 @@ pub async fn report(mars: &Mars, deal: Deal) -> Planned<Quote> {
     let quote = plan.appraise(deal, &Limits::of(Purpose::Exit)).await?;
     plan.warn_of(&quote);
     Ok(plan.finish(quote))
+}
+
+impl Mars {
+    /// Executes the best of these [ways](super::ways) that is within the limits. `goal` is for the reason, like "turn
+    /// 5USDM into USDC". Expects the chosen quote.
+    pub async fn trade(
+        &self,
+        order: Order<'_>,
+        ways: &Comparison,
+        limits: &Limits,
+        goal: String,
+    ) -> Planned<Quote> {
+        let (mut plan, gift) = (Planner::new(self, &order.sender), order.gift);
+        if ways.candidates(limits.way).next().is_some_and(|best| best.offer.way == Way::Redeem) {
+            plan.notices.extend(self.treasury().redemption_lag().await);
+        }
+        let quote = plan.choose(ways, limits, goal)?;
+        plan.messages.push(order.execute(&quote, limits.slippage)?);
+        plan.finish_checked(quote, gift, Some(self.chain())).await
+    }
 }
 
 impl Planner<'_> {
@@ -59,9 +79,14 @@ impl Planner<'_> {
         Prices::query(self.mars, assets).await.or_else(|error| self.without_prices(error, limits))
     }
 
-    /// The stricter of the user's minimum and the one that the limit on loss implies, for a quote that pays one asset.
-    pub fn strictest(&mut self, own: Uint128, quote: &Quote, limits: &Limits) -> Uint128 {
-        limits.loss_floors(quote).pop().map_or(own, |floor| self.raise_minimum(own, floor.least, floor.asset))
+    /// The least to accept of a quote that pays one asset: the user's minimum as far as the limit on loss allows, or else
+    /// the quote less slippage.
+    pub fn minimum(&mut self, quote: &Quote, limits: &Limits) -> Uint128 {
+        match (limits.min_out, limits.loss_floors(quote).pop()) {
+            (Some(own), Some(floor)) => self.raise_minimum(own, floor.least, floor.asset),
+            (Some(own), None) => own,
+            (None, _) => quote.floors(limits.slippage).iter().map(|floor| floor.least).sum(),
+        }
     }
 
     /// The greater of the user's minimum and the `least` that the limit on loss implies.

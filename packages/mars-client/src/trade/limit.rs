@@ -17,7 +17,7 @@ pub const MAX_LOSS: i64 = 500;
 const MAX_HASTY_LOSS: i64 = 100;
 /// The default limit for an exit that forfeits assets.
 const MAX_FORFEIT: i64 = 50;
-/// The slippage on top of the limit, for a user who gives a minimum in place of a tolerance.
+/// The default slippage. It also comes on top of the limit, for a user who gives a minimum in place of a tolerance.
 const USUAL_SLIPPAGE: Decimal = Decimal::permille(5);
 /// The most that a gateway swap or exit may slip if the client chose it.
 pub(super) const MAX_UNASKED_SLIPPAGE: Decimal = Decimal::percent(1);
@@ -32,7 +32,7 @@ pub enum Purpose {
     Exit,
 }
 
-/// What the user accepts. Figures are in basis points.
+/// What the user accepts. Losses and impacts are in basis points.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub struct Limits {
@@ -44,8 +44,10 @@ pub struct Limits {
     /// Limits the price impact. Above [`MAX_LOSS`], it also replaces a swap's default limit, because profitable
     /// arbitrage has a large impact.
     pub max_impact: Option<i64>,
-    /// The least amount that an order must receive, in base units. It lifts no limit.
+    /// The least amount to receive, in base units, in place of `slippage`. It lifts no limit.
     pub min_out: Option<Uint128>,
+    /// How far below its quote a trade may end, as a fraction of 1.
+    pub slippage: Decimal,
 }
 
 /// Why no quote was chosen. Figures are in basis points.
@@ -79,7 +81,7 @@ impl PoolLoss {
 impl Limits {
     /// The defaults.
     pub fn of(purpose: Purpose) -> Self {
-        Self { purpose, way: None, max_loss: None, max_impact: None, min_out: None }
+        Self { purpose, way: None, max_loss: None, max_impact: None, min_out: None, slippage: USUAL_SLIPPAGE }
     }
 
     /// The one rule: the most that a trade may lose. None accepts any loss.
@@ -338,6 +340,7 @@ mod tests {
             max_loss: field(case, "max_loss"),
             max_impact: field(case, "max_impact"),
             min_out: field(case, "min_out"),
+            slippage,
         };
         match all.within(&limits) {
             Ok(quote) => {

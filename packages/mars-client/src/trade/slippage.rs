@@ -63,6 +63,17 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn slippage_is_rounded_down() {
+        let (thousand, half) = (Uint128::new(1_000), Decimal::permille(5));
+        assert_eq!([below(thousand, half), above(thousand, half)].map(|it| it.u128()), [995, 1_005]);
+        assert_eq!(
+            [below(thousand, Decimal::one()), above(thousand, Decimal::one())],
+            [Uint128::zero(), Uint128::MAX]
+        );
+    }
+
     use crate::vectors::{cases, field};
 
     #[test]

@@ -1,7 +1,7 @@
 use cosmwasm_std::Uint128;
 use mars_client::Result;
+use mars_client::plan::{Reason, Sender};
 use mars_client::protocol::sale::Payouts;
-use mars_client::protocol::{older, pauses};
 use mars_types::circulating::{NonCirculatingResponse, QueryMsg as CirculatingQuery};
 use mars_types::launch::LaunchReceipt;
 use mars_types::raise::Status;
@@ -48,31 +48,26 @@ async fn of_sale(tick: Tick<'_>) -> Result<Vec<Call>> {
     }
 }
 
-/// Finishes a sale that is over, unless its coin is paused. Cancels it once anyone may, which frees the buyers' coins.
+/// Finishes a sale that is over, unless a person should judge that. Cancels it once anyone may, which frees the buyers'
+/// coins.
 async fn end_sale(tick: Tick<'_>) -> Result<Vec<Call>> {
-    let config = tick.sale().config().await?;
-    let sale::Terms { asset, start, duration, .. } = &config.terms;
-    let is_overdue = tick.now >= start.saturating_add(*duration).saturating_add(sale::CANCEL_AFTER);
-    let finish = tick.sale().simulate_finish().await?;
-    let (msg, why) = match finish.result() {
-        Ok(_)
-            if older::sale_ignores_pauses(&config)
-                && pauses::is_asset_paused(tick.mars, asset.clone().into()).await? =>
-        {
-            return Ok(vec![]);
-        }
-        Ok(_) => (sale::ExecuteMsg::Finish {}, "the sale is over"),
-        Err(refusal)
-            if refusal.code == RefusalCode::Paused && is_overdue && !is_ending(&refusal, tick.now) =>
-        {
-            (
-                sale::ExecuteMsg::Cancel {},
-                "the sale's coin is paused three days after its end, so buyers get refunds",
-            )
-        }
-        Err(_) => return Ok(vec![]),
-    };
-    Ok(vec![tick.call("sale", &msg, why)?])
+    let refusal =
+        match tick.sale().finish(&Sender::new(tick.sender)).await.map_err(|declined| *declined.reason) {
+            Ok(plan) if plan.notices.is_empty() => {
+                return Ok(vec![Call::new(plan.messages, "the sale is over")]);
+            }
+            Err(Reason::Failed(error)) => return Err(error),
+            Err(Reason::Refused { refusal, .. }) if refusal.code == RefusalCode::Paused => refusal,
+            _ => return Ok(vec![]),
+        };
+    let sale::Terms { start, duration, .. } = tick.sale().config().await?.terms;
+    if tick.now < start.saturating_add(duration).saturating_add(sale::CANCEL_AFTER)
+        || is_ending(&refusal, tick.now)
+    {
+        return Ok(vec![]);
+    }
+    let why = "the sale's coin is paused three days after its end, so buyers get refunds";
+    Ok(vec![tick.call("sale", &sale::ExecuteMsg::Cancel {}, why)?])
 }
 
 /// Whether the guardian may have lifted this pause, which takes an hour. The refusal's limit is its end.

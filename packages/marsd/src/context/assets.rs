@@ -129,3 +129,8 @@ pub fn amount_of_asset(context: &Context, text: &str, asset: &AssetUnchecked) ->
     }
     Ok(amount.value)
 }
+
+/// The token whose contract has this name.
+pub fn token_asset(context: &Context, contract: &str) -> Result<Asset, Failure> {
+    context.asset(&format!("cw20:{}", context.contract(contract)?))
+}

@@ -2,16 +2,14 @@
 
 use clap::{Args, ValueEnum};
 use mars_client::io::json::json_of;
-use mars_client::trade::{self, Comparison, Purpose, Quote, SwapQuote, Way};
-use mars_types::{Asset, AssetAmount};
+use mars_client::trade::{self, Comparison, Quote, Way};
+use mars_format::declined::cannot;
 use serde_json::json;
 
 use super::price;
-use super::price::declined::cannot;
 use super::swap::show::swapped;
 use super::treasury::exit_quote::claimed;
 use super::treasury::show::{minted, redeemed};
-use super::treasury::warn;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
@@ -56,19 +54,15 @@ impl Trade {
         let order = self.terms.order(context).await?;
         let comparison = trade::ways(context, &pays, &wanted).await?;
         say_ways(context, &comparison, &wanted.symbol);
-        let mut limits = self.price.limits(Purpose::Trade);
+        let mut limits = self.price.limits(self.terms.limits.slippage);
         limits.way = self.way.map(|way| match way {
             WayArg::Mint => Way::Mint,
             WayArg::Exit => Way::Exit,
             WayArg::Redeem => Way::Redeem,
             WayArg::Swap => Way::Swap,
         });
-        // Before the limit applies, because this can be the reason for a refusal.
-        if comparison.candidates(limits.way).next().is_some_and(|best| best.offer.way == Way::Redeem) {
-            warn::of_redemption(context).await;
-        }
-        let quote =
-            price::choose(context, &comparison, &limits, &format!("turn {pays} into {}", wanted.symbol))?;
+        let goal = format!("turn {pays} into {}", wanted.symbol);
+        let (draft, quote) = Draft::planned(context, context.trade(order, &comparison, &limits, goal).await)?;
         // A missed minimum does not say which of an exit's assets it is about.
         if quote.offer.gets.len() == 1 && !quote.other_assets {
             context.subject.receives(&wanted);
@@ -79,8 +73,7 @@ impl Trade {
             Way::Redeem => Box::new(redeemed),
             Way::Swap => Box::new(swapped),
         };
-        let messages = vec![order.execute(quote, self.terms.limits.slippage.fraction())?];
-        Ok(Draft::of(messages).expecting(self.expected(context, quote, &comparison)?).with_receipt(receipt))
+        Ok(draft.expecting(self.expected(context, &quote, &comparison)?).with_receipt(receipt))
     }
 
     fn expected(&self, context: &Context, quote: &Quote, all: &Comparison) -> Result<Output, Failure> {
@@ -117,26 +110,7 @@ fn say_ways(context: &Context, Comparison { quotes, unavailable, .. }: &Comparis
         context.say(format!("the exit pays mainly assets other than {wanted}, so it needs --way exit"));
     }
     for each in unavailable {
-        context.say(cannot(context, each));
-    }
-}
-
-/// For commands that keep to the pools: says when the treasury pays more, or takes a sale that the pools cannot. It never
-/// stops them.
-pub async fn advise(context: &Context, pays: &AssetAmount, wanted: &Asset, swap: Option<&SwapQuote>) {
-    let Ok(Comparison { quotes, .. }) = trade::compare(context, pays, wanted, swap).await else {
-        return;
-    };
-    let own = quotes.iter().find(|quote| quote.offer.way == Way::Swap);
-    let Some(best) = quotes.first().filter(|best| !best.other_assets) else { return };
-    let (way, amounts) = (best.offer.way, gets(context, best));
-    match own {
-        None => context.note(format!("the treasury pays {amounts} if you {way}; see marsd tx trade")),
-        Some(own) if own.offer.gets != best.offer.gets => context.note(format!(
-            "the treasury pays more if you {way}: {amounts} instead of {}; see marsd tx trade",
-            gets(context, own)
-        )),
-        Some(_) => {}
+        context.say(cannot(context, &context.subject, each));
     }
 }
 

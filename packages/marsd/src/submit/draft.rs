@@ -2,6 +2,7 @@
 
 use mars_client::Any;
 use mars_client::chain::Included;
+use mars_client::network::amount::Amount;
 use mars_client::plan::{Notice, Plan, Planned};
 use mars_client::tx::message;
 use serde::Serialize;
@@ -45,6 +46,24 @@ impl Draft {
         let name = contract.to_string();
         Ok(Self::of(vec![message])
             .with_receipt(move |context: &Context, tx: &Included| switched(context, &name, tx)))
+    }
+
+    /// Pays a contract of the protocol, whose message for coins is the same as its hook for tokens.
+    pub fn pay(
+        context: &Context,
+        tx: &TxArgs,
+        contract: &str,
+        amount: &Amount,
+        msg: &impl Serialize,
+    ) -> Result<Self, Failure> {
+        let (sender, asset) = (tx.sender(context)?, (&amount.asset).into());
+        Ok(Self::of(vec![message::pay(
+            sender.as_ref(),
+            context.contract(contract)?,
+            &asset,
+            amount.value,
+            msg,
+        )?]))
     }
 
     /// The draft of an action's plan, and the result that the plan expects.

@@ -151,12 +151,9 @@ impl Terms {
     pub async fn order<'a>(&self, context: &'a Context) -> Result<Order<'a>, Failure> {
         let deadline = context.time(self.limits.deadline).await?;
         let mut order = Order::new(context.network_file()?, self.tx.sender(context)?.as_ref(), deadline);
-        (order.recipient, order.gift) = (self.recipient(context)?, self.gift.gift);
+        order.recipient = self.recipient.as_deref().map(|name| context.address(name)).transpose()?;
+        order.gift = self.gift.gift;
         Ok(order)
-    }
-
-    pub fn recipient(&self, context: &Context) -> Result<Option<String>, Failure> {
-        self.recipient.as_deref().map(|recipient| context.address(recipient)).transpose()
     }
 
     pub fn tx(&self) -> TxArgs {

@@ -1,7 +1,7 @@
 //! Applies [the check of recipients](mars_client::recipient) with the policy of the command line.
 
 use mars_client::coins::Lookup;
-use mars_client::plan::Reason;
+use mars_client::plan::{Planned, Reason};
 use mars_client::recipient::{self, Check, Gifts, Recipient, Role};
 use mars_client::{Any, Error};
 
@@ -32,7 +32,15 @@ impl From<Gift> for Gifts {
 }
 
 impl Gift {
-    /// For recipients that are in no transaction of this command: those of a memo or an airdrop.
+    /// The result of a plan that another chain will deliver, in a memo.
+    pub async fn unsent<T>(self, context: &Context, planned: Planned<T>) -> Result<T, Failure> {
+        let recipients =
+            planned.as_ref().map(|plan| recipient::in_messages(context.network(), &plan.messages));
+        self.check(context, &recipients.unwrap_or_default()).await?;
+        context.quoted(planned)
+    }
+
+    /// For recipients that are in no transaction of this command, such as those of an airdrop.
     pub async fn check(self, context: &Context, recipients: &[Recipient]) -> Result<(), Failure> {
         context.notify(&check(context, Lookup::Balances, self.into()).require_safe(recipients).await?);
         Ok(())

@@ -40,9 +40,9 @@ pub struct LossArgs {
 }
 
 impl LossArgs {
-    pub fn limits(&self, purpose: Purpose) -> trade::Limits {
-        let mut limits = trade::Limits::of(purpose);
-        limits.max_loss = self.max_loss.map(Percent::points);
+    pub fn limits(&self, slippage: Percent) -> trade::Limits {
+        let mut limits = trade::Limits::of(Purpose::Trade);
+        (limits.max_loss, limits.slippage) = (self.max_loss.map(Percent::points), slippage.fraction());
         limits
     }
 }
@@ -58,8 +58,8 @@ pub struct PriceArgs {
 }
 
 impl PriceArgs {
-    pub fn limits(&self, purpose: Purpose) -> trade::Limits {
-        let mut limits = self.loss.limits(purpose);
+    pub fn limits(&self, slippage: Percent) -> trade::Limits {
+        let mut limits = self.loss.limits(slippage);
         limits.max_impact = self.max_impact.map(Percent::points);
         limits
     }

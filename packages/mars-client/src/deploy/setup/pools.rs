@@ -2,18 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cosmrs::Any;
 use cosmwasm_std::Uint128;
-use cw20::Cw20ExecuteMsg;
-use mars_types::{AssetUnchecked, collector, governance, swap, treasury};
+use mars_types::{AssetAmount, AssetUnchecked, collector, governance, swap, treasury};
 
-use super::{NO_DEADLINE, Pools, SetupPlanner, decimals_u8, id_of, native};
+use super::{NO_DEADLINE, Pools, SetupPlanner, decimals_u8, id_of};
 use crate::deploy::changes::Authority;
 use crate::deploy::file::{PoolSpec, PositionSpec, RouteSpec};
 use crate::network::Asset;
 use crate::network::amount::{Amount, decimal_text, find_asset};
+use crate::protocol::swap::Deposit;
 use crate::protocol::{list, pools};
-use crate::tx::message;
 use crate::{Error, Result};
 
 const MICRO_USD: Uint128 = Uint128::new(1_000_000);
@@ -137,15 +135,23 @@ impl SetupPlanner<'_> {
             let wrong = format!("seed {} is not in the order of the pool's assets", seed.join(", "));
             return Err(Error::Config(wrong));
         }
-        for (message, detail, contract) in provide_for(
-            Provider { sender: self.deployer, recipient },
-            swap,
+        let paid: Vec<AssetAmount> = amounts.iter().map(Into::into).collect();
+        let provide = swap::ExecuteMsg::Provide {
             pool,
-            &amounts,
-            Uint128::one(),
-            NO_DEADLINE,
-        )? {
-            self.changes.push(contract, detail, message);
+            amounts: paid.iter().map(|each| each.amount).collect(),
+            min_lp: Uint128::one(),
+            deadline: NO_DEADLINE,
+            recipient: recipient.map(String::from),
+        };
+        let tokens =
+            amounts.iter().filter(|amount| amount.asset.cw20_address().is_some() && !amount.value.is_zero());
+        let allowances = tokens.map(|amount| format!("allow the swap contract to spend {amount}"));
+        let texts: Vec<String> = amounts.iter().map(Amount::to_string).collect();
+        let owner = recipient.map(|recipient| format!(", for {recipient}")).unwrap_or_default();
+        let details = allowances.chain([format!("provide {} to pool {pool}{owner}", texts.join(" and "))]);
+        let messages = Deposit { sender: self.deployer, swap, amounts: &paid }.messages(&provide)?;
+        for (detail, message) in details.zip(messages) {
+            self.changes.push("swap", detail, message);
         }
         self.spending.extend(amounts);
         Ok(())
@@ -248,56 +254,4 @@ impl SetupPlanner<'_> {
         }
         Ok(())
     }
-}
-
-/// Messages that provide liquidity, with amounts in the order of the pool's assets: an allowance for each
-/// cw20 token, then the deposit. Each comes with a description and the name of the contract that it is about.
-pub fn provide_messages(
-    sender: &str,
-    swap: &str,
-    pool: u32,
-    amounts: &[Amount],
-    min_lp: Uint128,
-    deadline: u64,
-) -> Result<Vec<(Any, String, &'static str)>> {
-    provide_for(Provider { sender, recipient: None }, swap, pool, amounts, min_lp, deadline)
-}
-
-/// Who pays for liquidity, and who gets its LP tokens if that is somebody else.
-struct Provider<'a> {
-    sender: &'a str,
-    recipient: Option<&'a str>,
-}
-
-fn provide_for(
-    Provider { sender, recipient }: Provider,
-    swap: &str,
-    pool: u32,
-    amounts: &[Amount],
-    min_lp: Uint128,
-    deadline: u64,
-) -> Result<Vec<(Any, String, &'static str)>> {
-    let mut messages = vec![];
-    let mut funds = vec![];
-    for amount in amounts.iter().filter(|amount| !amount.value.is_zero()) {
-        match amount.asset.cw20_address() {
-            None => funds.push(native(amount)?),
-            Some(token) => {
-                let (spender, value) = (swap.to_string(), amount.value);
-                // Without an expiry, that of an earlier allowance would apply, which may have passed.
-                let expires = Some(cw20::Expiration::Never {});
-                let increase = Cw20ExecuteMsg::IncreaseAllowance { spender, amount: value, expires };
-                let message = message::execute(sender, token, &increase, vec![])?;
-                messages.push((message, format!("allow the swap contract to spend {amount}"), "swap"));
-            }
-        }
-    }
-    let texts: Vec<String> = amounts.iter().map(Amount::to_string).collect();
-    let amounts = amounts.iter().map(|amount| amount.value).collect();
-    let provide =
-        swap::ExecuteMsg::Provide { pool, amounts, min_lp, deadline, recipient: recipient.map(String::from) };
-    let owner = recipient.map(|recipient| format!(", for {recipient}")).unwrap_or_default();
-    let message = message::execute(sender, swap, &provide, funds)?;
-    messages.push((message, format!("provide {} to pool {pool}{owner}", texts.join(" and ")), "swap"));
-    Ok(messages)
 }

@@ -3,6 +3,5 @@
 mod invoice;
 pub mod order;
 pub mod query;
-mod quote;
 pub mod show;
 pub mod tx;

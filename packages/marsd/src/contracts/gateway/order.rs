@@ -1,31 +1,35 @@
-//! Turns a quote into an order, with its limits and its destination.
+//! The arguments of an order: its limits and its destination.
 
 use std::time::Duration;
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 use mars_client::chain::Chain;
 use mars_client::interchain::ibc::TRANSFER_PORT;
 use mars_client::io::moment::{Moment, seconds};
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
-use mars_client::trade::order_action;
-use mars_format::figures::utc;
+use mars_client::plan::Planned;
+use mars_client::protocol::gateway::{Ordered, Placement};
+use mars_client::trade::Way;
 use mars_format::percent::{Percent, SLIPPAGE, slippage};
-use mars_types::AssetUnchecked;
-use mars_types::gateway::{Forward, Order};
+use mars_types::gateway::Forward;
 
-use super::quote::{QuoteArgs, Quoted};
-use super::show::terms;
 use crate::context::Context;
+use crate::context::assets::amount_of_asset;
 use crate::cosmos::ibc::receiver::{check_any_chain, check_chain, check_owner};
 use crate::failure::Failure;
-use crate::output::Output;
-use crate::submit::terms::Gift;
+use crate::submit::terms::{Gift, PriceArgs};
 
 #[derive(Debug, Args)]
 pub struct OrderArgs {
+    /// Use this route instead of the best one
+    #[arg(long)]
+    way: Option<WayArg>,
     #[command(flatten)]
-    quote: QuoteArgs,
+    price: PriceArgs,
+    /// Minimum to receive, like 99USDM [default: the quote minus slippage]
+    #[arg(long, value_name = "AMOUNT", conflicts_with = "slippage")]
+    min_out: Option<String>,
     /// Slippage tolerance, in percent; the order is refunded if it is exceeded
     #[arg(long, value_name = "PERCENT", value_parser = slippage, default_value_t = SLIPPAGE)]
     pub slippage: Percent,
@@ -48,41 +52,44 @@ pub struct OrderArgs {
     pub gift: Gift,
 }
 
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum WayArg {
+    Mint,
+    Exit,
+    Swap,
+}
+
 impl OrderArgs {
-    /// The order that turns `pays` into `wanted`, and its terms for display.
-    pub async fn order(
+    /// Plans the order that turns `pays` into `wanted`. A memo has no `sender`.
+    pub async fn plan(
         &self,
         context: &Context,
+        sender: &str,
         owner: &str,
-        pays: Amount,
-        wanted: Asset,
-    ) -> Result<(Order, Output), Failure> {
-        let quoted = &self.quote.quote(context, pays, wanted, self.slippage).await?;
-        let asset = AssetUnchecked::from(&quoted.gets.asset);
-        if context.coins().denom(&asset).is_none() {
-            return Err(Failure::usage(format!(
-                "the gateway pays coins, and {} is only a token",
-                quoted.gets.asset.symbol
-            )));
-        }
-        let action = order_action(context.network_file()?, &quoted.quote, quoted.min_out)?;
-        let now = context.now().await?;
-        let deadline = self.deadline.after(now);
-        if deadline < now {
-            context.warn(format!("the deadline, {}, has passed", utc(deadline)));
-        }
-        let owner = context.address(owner)?;
-        let forward = self.forward(context, &owner, quoted).await?;
-        let order = Order { action, deadline, owner, forward };
-        let terms = terms(context, &order, quoted);
-        Ok((order, terms))
+        pays: &Amount,
+        wanted: &Asset,
+    ) -> Result<Planned<Ordered>, Failure> {
+        context.subject.trades(&pays.asset, wanted);
+        let mut limits = self.price.limits(self.slippage);
+        limits.way = self.way.map(|way| match way {
+            WayArg::Mint => Way::Mint,
+            WayArg::Exit => Way::Exit,
+            WayArg::Swap => Way::Swap,
+        });
+        limits.min_out =
+            self.min_out.as_deref().map(|text| amount_of_asset(context, text, &wanted.into())).transpose()?;
+        let by = Placement { sender: sender.into(), owner: context.address(owner)?, gift: self.gift.gift };
+        let forward = self.forward(context, &by.owner, &pays.asset, wanted).await?;
+        let deadline = context.time(self.deadline).await?;
+        Ok(context.gateway().order(by, (pays, wanted), forward, &limits, deadline).await)
     }
 
     async fn forward(
         &self,
         context: &Context,
         owner: &str,
-        quoted: &Quoted,
+        pays: &Asset,
+        gets: &Asset,
     ) -> Result<Option<Forward>, Failure> {
         let Some(receiver) = &self.forward else { return Ok(None) };
         let forward = Forward {
@@ -95,15 +102,15 @@ impl OrderArgs {
 
         check_owner(context.network_file()?, owner, receiver)?;
         // An IBC coin can arrive over only one channel. USDM can arrive over any.
-        let inbound = way_home(context.chain(), &quoted.pays.asset).await;
+        let inbound = way_home(context.chain(), pays).await;
         if let Some(channel) = self.channel.as_ref().or(inbound.as_ref()) {
             let client = context.chain().ibc_client(TRANSFER_PORT, channel).await?;
             check_chain(Some(context.network_file()?), &client.chain_id, receiver)?;
         } else {
             check_any_chain(receiver)?;
         }
-        if let Some(home) = way_home(context.chain(), &quoted.gets.asset).await
-            && let Some(warning) = detour(&quoted.gets.asset.symbol, &home, self.channel.as_deref())
+        if let Some(home) = way_home(context.chain(), gets).await
+            && let Some(warning) = detour(&gets.symbol, &home, self.channel.as_deref())
         {
             context.warn(warning);
         }

@@ -7,10 +7,9 @@ use mars_client::network::names::GATEWAY;
 
 use super::invoice::PayMemo;
 use super::order::OrderArgs;
-use super::quote::usdm;
-use super::show::{memo, outbox};
+use super::show::{memo, outbox, terms};
 use crate::context::Context;
-use crate::context::assets::of_token;
+use crate::context::assets::{of_token, token_asset};
 use crate::contracts::standard::query::ContractQuery;
 use crate::failure::Outcome;
 
@@ -62,7 +61,7 @@ impl Gateway {
         context.network_file()?.contract(GATEWAY)?;
         match self {
             Self::MintMemo { amount, memo } => {
-                memo.write(context, context.amount(&amount)?, usdm(context)?).await
+                memo.write(context, context.amount(&amount)?, token_asset(context, "usdm")?).await
             }
             Self::SellMemo { amount, asset, memo } => {
                 memo.write(context, of_token(context, &amount, "usdm")?, context.asset(&asset)?).await
@@ -81,7 +80,8 @@ impl Gateway {
 
 impl MemoArgs {
     async fn write(&self, context: &Context, pays: Amount, wanted: Asset) -> Outcome {
-        let (order, terms) = self.order.order(context, &self.owner, pays, wanted).await?;
-        memo(context, order, &terms, self.order.gift).await
+        let planned = self.order.plan(context, "", &self.owner, &pays, &wanted).await?;
+        let ordered = self.order.gift.unsent(context, planned).await?;
+        memo(context, ordered.order.clone(), &terms(context, &pays, &wanted, &ordered))
     }
 }

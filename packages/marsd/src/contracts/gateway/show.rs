@@ -1,36 +1,37 @@
 //! Shows orders for the gateway, and refunds.
 
 use mars_client::chain::Included;
+use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
 use mars_client::network::names::GATEWAY;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_client::recipient;
+use mars_client::protocol::gateway::Ordered;
 use mars_client::trade::Offer;
 use mars_client::tx::message;
 use mars_format::escape::escape_json;
 use mars_format::figures::{amount_text, utc};
 use mars_inspect::describe;
 use mars_types::events::OutboxWithdrawn;
-use mars_types::gateway::{ExecuteMsg, Memo, Order, OutboxResponse};
+use mars_types::gateway::{Memo, Order, OutboxResponse};
 use serde_json::json;
 
-use super::quote::Quoted;
 use crate::context::Context;
 use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::fields;
 use crate::receipt::event::{all, listed};
-use crate::submit::terms::Gift;
 
-pub fn terms(context: &Context, order: &Order, quoted: &Quoted) -> Output {
+pub fn terms(context: &Context, pays: &Amount, wanted: &Asset, ordered: &Ordered) -> Output {
+    let Ordered { order, quote, gets, min_out, .. } = ordered;
     let Order { deadline, owner, forward, .. } = order;
-    let Quoted { pays, gets, quote, min_out } = quoted;
+
     let Offer { way, forfeits, .. } = &quote.offer;
     let mut rows = vec![
         ("transfer", amount_text(pays.value, &pays.asset)),
         ("way", way.to_string()),
-        ("expected", amount_text(gets.value, &gets.asset)),
-        ("minimum", amount_text(*min_out, &gets.asset)),
+        ("expected", amount_text(*gets, wanted)),
+        ("minimum", amount_text(*min_out, wanted)),
     ];
     rows.extend(forfeits.iter().map(|each| ("forfeited", context.show_amount(&each.asset, each.amount))));
     rows.push(("deadline", utc(*deadline)));
@@ -41,16 +42,14 @@ pub fn terms(context: &Context, order: &Order, quoted: &Quoted) -> Output {
         ]),
         None => rows.push(("recipient", owner.clone())),
     }
-    let json = json!({"way": way, "expected": gets.value, "min_out": min_out, "forfeits": forfeits, "deadline": deadline});
+    let json =
+        json!({"way": way, "expected": gets, "min_out": min_out, "forfeits": forfeits, "deadline": deadline});
     price::with_loss(Output::new(json, fields(rows)), Some(quote))
 }
 
 /// Adds the receiver and the memo below the terms, whose table would break their lines.
-pub async fn memo(context: &Context, order: Order, terms: &Output, gift: Gift) -> Outcome {
+pub fn memo(context: &Context, order: Order, terms: &Output) -> Outcome {
     let receiver = context.contract(GATEWAY)?;
-    // The sender is on another chain.
-    let call = message::execute("", receiver, &ExecuteMsg::Order(order.clone()), vec![])?;
-    gift.check(context, &recipient::in_messages(context.network(), &[call])).await?;
     // Printing would escape the same characters, but not as JSON does.
     let memo = escape_json(&serde_json::to_string(&Memo::new(receiver, order)).map_err(Failure::internal)?);
     let text = format!(

@@ -6,7 +6,7 @@ use mars_types::gateway::{ExecuteMsg, OutboxResponse};
 use mars_types::{events, outbox};
 
 use super::order::OrderArgs;
-use super::show::withdrawn;
+use super::show::{terms, withdrawn};
 use crate::context::Context;
 use crate::contracts::standard::roles::Ownership;
 use crate::failure::{Failure, Outcome};
@@ -14,7 +14,7 @@ use crate::receipt::event::show_moved;
 use crate::submit::flags::TxArgs;
 use crate::submit::max::submit_spending;
 use crate::submit::terms::Gift;
-use crate::submit::{Draft, coin, execute, submit};
+use crate::submit::{Draft, execute, submit};
 
 #[derive(Debug, Subcommand)]
 pub enum Gateway {
@@ -95,14 +95,16 @@ impl Gateway {
 
 impl PlaceOrder {
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
-        let gateway = context.contract(GATEWAY)?;
-        let (sender, asset) = (self.tx.sender(context)?, context.asset(&self.asset)?);
-        let pays = context.amount(amount)?;
+        // Without a gateway, a quote would fail for reasons that do not name it.
+        context.contract(GATEWAY)?;
+        let (sender, wanted, pays) =
+            (self.tx.sender(context)?, context.asset(&self.asset)?, context.amount(amount)?);
         let owner = self.owner.as_deref().unwrap_or(sender.as_ref());
-        let (order, terms) = self.order.order(context, owner, pays.clone(), asset).await?;
-        let funds = vec![coin(context, &pays)?];
-        let messages = vec![message::execute(sender.as_ref(), gateway, &ExecuteMsg::Order(order), funds)?];
-        Ok(Draft::of(messages).expecting(terms).with_receipt(show_moved::<events::GatewayOrder>))
+        let planned = self.order.plan(context, sender.as_ref(), owner, &pays, &wanted).await?;
+        let (draft, ordered) = Draft::planned(context, planned)?;
+        Ok(draft
+            .expecting(terms(context, &pays, &wanted, &ordered))
+            .with_receipt(show_moved::<events::GatewayOrder>))
     }
 }
 

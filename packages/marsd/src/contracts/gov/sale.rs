@@ -4,8 +4,7 @@ use cosmwasm_std::Decimal;
 use mars_client::network::amount::Amount;
 use mars_client::network::names::SWAP;
 use mars_client::proposal::{Action, Proposal};
-use mars_client::trade::route::Goal;
-use mars_client::trade::{self, Purpose};
+use mars_client::protocol::swap::{Pair, Swapped};
 use mars_format::figures::amount_text;
 use mars_format::percent::Percent;
 use serde_json::json;
@@ -13,7 +12,6 @@ use serde_json::json;
 use super::args::SaleArgs;
 use crate::context::Context;
 use crate::context::assets::of_token;
-use crate::contracts::price;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 
@@ -41,18 +39,11 @@ impl Sale {
         let (xms, usdm) = (context.asset("XMS")?, &minimum.asset);
         context.subject.trades(&xms, usdm);
         let slippage = args.slippage.unwrap_or(SLIPPAGE);
-        let today = slippage.above(minimum.value);
-        let (offer, ask) = ((&xms).into(), usdm.into());
-        let quote = trade::quote_swap(context, &offer, &ask, Goal::Buy(today.u128())).await?;
-        let [least, today] = [minimum.value, today].map(|value| amount_text(value, usdm));
-        let no_route = || Failure::usage(format!("the pools cannot pay {today} for XMS"));
-        let quote = quote.ok_or_else(no_route)?;
-        let Some(deal) = quote.deal() else {
-            let refused = |refusal| Failure::WouldRefuse { refusal: Box::new(refusal), advice: None };
-            return Err(quote.simulation.refusal.map_or_else(no_route, refused));
-        };
-        let sold = Amount { value: deal.pays.amount, asset: xms };
-        price::check(context, deal, args.loss.limits(Purpose::Trade)).await?;
+        let pair = Pair { offer: (&xms).into(), ask: usdm.into(), with_pools: vec![] };
+        let Swapped { receipt, quote, .. } = context
+            .quoted(context.swap().sale_for(&pair, minimum.value, &args.loss.limits(slippage)).await)?;
+        let [least, today] = [minimum.value, receipt.ask.amount].map(|value| amount_text(value, usdm));
+        let sold = Amount { value: receipt.offer.amount, asset: xms };
 
         let terms = format!("{} for at least {least}", amount_text(sold.value, &sold.asset));
         context.say(format!(
@@ -60,8 +51,7 @@ impl Sale {
              if XMS falls by more than {slippage} %, the proposal fails; \
              whoever executes it can push the proceeds down to the minimum"
         ));
-        let swap =
-            json!({"swap": {"route": quote.route, "min_out": minimum.to_string(), "deadline": DEADLINE}});
+        let swap = json!({"swap": {"route": quote.offer.route, "min_out": minimum.to_string(), "deadline": DEADLINE}});
         Ok(Self {
             message: Action::Send { to: SWAP.into(), amount: sold.to_string(), msg: Some(swap) },
             description: format!("The DAO sells {terms}."),

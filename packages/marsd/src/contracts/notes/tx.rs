@@ -1,11 +1,10 @@
 //! Fixed-rate lending, borrowing and liquidity.
 
 use mars_client::io::json::json_of;
-use mars_client::network::amount::Amount;
 use mars_client::network::names::FIXED_INCOME;
 use mars_client::protocol::loans::{Bid, Bounded, LoanId, Provision, Repayment, Terms};
-use mars_client::trade::{Purpose, trusted};
-use mars_format::percent::Percent;
+use mars_client::trade::trusted;
+use mars_format::percent::{Percent, SLIPPAGE};
 use mars_types::fixed_income::{Cw20HookMsg, ExecuteMsg};
 use mars_types::{AssetAmount, events};
 
@@ -18,7 +17,7 @@ use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::receipt::event::show_income;
 use crate::submit::flags::TxArgs;
-use crate::submit::{Draft, send_token, submit};
+use crate::submit::{Draft, submit};
 
 impl Notes {
     pub async fn run(self, context: &Context) -> Outcome {
@@ -74,7 +73,7 @@ impl Notes {
                 (draft.expecting(expected).with_receipt(show_income::<events::TermProvided>), call.tx)
             }
             Self::Borrow { date: NoteDate(date), amount, collateral, limits, call } => {
-                let (collateral, amount) = (collateral_of(context, &collateral)?, usdm(&amount)?);
+                let (collateral, amount) = (AssetAmount::from(&context.amount(&collateral)?), usdm(&amount)?);
                 let (sender, terms) = (call.tx.actor(context)?, limits.terms(context, &call).await?);
                 let (draft, loan) =
                     Draft::planned(context, loans.borrow(&sender, date, amount, &collateral, &terms).await)?;
@@ -83,7 +82,7 @@ impl Notes {
             }
             Self::Add { date: NoteDate(date), amount, call } => {
                 let (collateral, deadline) =
-                    (collateral_of(context, &amount)?, context.time(call.deadline).await?);
+                    (AssetAmount::from(&context.amount(&amount)?), context.time(call.deadline).await?);
                 let (draft, ()) = Draft::planned(
                     context,
                     loans.add(&call.tx.actor(context)?, date, &collateral, deadline),
@@ -91,7 +90,9 @@ impl Notes {
                 (draft.with_receipt(show_income::<events::CollateralMoved>), call.tx)
             }
             Self::Take { date: NoteDate(date), amount, tx } => {
-                let planned = loans.take(&tx.actor(context)?, date, &collateral_of(context, &amount)?).await;
+                let planned = loans
+                    .take(&tx.actor(context)?, date, &AssetAmount::from(&context.amount(&amount)?))
+                    .await;
                 (Draft::planned(context, planned)?.0.with_receipt(show_income::<events::CollateralMoved>), tx)
             }
             Self::Repay { loan, amount, take, limits, call } => {
@@ -135,15 +136,9 @@ impl Notes {
             }
             Self::Fund { amount, date, tx } => {
                 let hook = Cw20HookMsg::Fund { date: date.map(|date| date.0) };
-                let message = send_token(
-                    context,
-                    &tx,
-                    context.contract("usdm")?,
-                    context.contract(FIXED_INCOME)?,
-                    usdm(&amount)?,
-                    &hook,
-                )?;
-                (Draft::of(vec![message]).with_receipt(show_income::<events::TermReserve>), tx)
+                let draft =
+                    Draft::pay(context, &tx, FIXED_INCOME, &of_token(context, &amount, "usdm")?, &hook)?;
+                (draft.with_receipt(show_income::<events::TermReserve>), tx)
             }
             Self::Withdraw { date: NoteDate(date), tx } => {
                 let units = loans.account(date, tx.sender(context)?.to_string()).await?.units;
@@ -202,7 +197,7 @@ impl Notes {
 impl PoolLimits {
     async fn terms(&self, context: &Context, call: &Call) -> Result<Terms, Failure> {
         let (deadline, slippage) = (context.time(call.deadline).await?, self.slippage.map(Percent::fraction));
-        Ok(Terms { deadline, slippage, limits: self.price.limits(Purpose::Trade) })
+        Ok(Terms { deadline, slippage, limits: self.price.limits(SLIPPAGE) })
     }
 }
 
@@ -214,9 +209,4 @@ impl Loan {
         };
         Ok(LoanId { date: self.date.0, asset: context.asset_id(&self.asset)?, borrower })
     }
-}
-
-fn collateral_of(context: &Context, text: &str) -> Result<AssetAmount, Failure> {
-    let Amount { value: amount, asset } = context.amount(text)?;
-    Ok(AssetAmount { asset: trusted((&asset).into()), amount })
 }

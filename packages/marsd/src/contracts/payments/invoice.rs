@@ -10,8 +10,8 @@ use mars_client::io::atomic_file;
 use mars_client::io::moment::Moment;
 use mars_client::network::names::PAYMENTS;
 use mars_client::plan::Reason;
-use mars_types::payments::{self, PayReceipt, QueryMsg};
-use mars_types::{AssetUnchecked, RefusalCode, Simulation};
+use mars_types::RefusalCode;
+use mars_types::payments::{self};
 use qrcode::render::svg;
 use qrcode::render::unicode::Dense1x2;
 use qrcode::{EcLevel, QrCode};
@@ -114,14 +114,8 @@ async fn assert_payable(
     till: &str,
     gift: Gift,
 ) -> Result<(), Failure> {
-    let query = QueryMsg::SimulatePay {
-        invoice: signed.invoice.clone(),
-        signature: signed.signature.clone().into(),
-        asset: AssetUnchecked::cw20(context.contract("usdm")?),
-        amount: signed.invoice.usdm,
-        route: vec![],
-    };
-    let simulation: Simulation<PayReceipt> = context.payments().query(&query).await?;
+    let simulation =
+        context.payments().simulate(signed, context.usdm()?, signed.invoice.usdm, vec![]).await?;
     let merchant = signed.invoice.merchant;
     let receipt = simulation.result().map_err(|refusal| {
         let advice = match refusal.code {

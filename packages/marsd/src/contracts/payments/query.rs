@@ -1,11 +1,10 @@
 use clap::Subcommand;
-use mars_client::checkout::invoice::SignedInvoice;
 use mars_client::io::json::json_of;
 use mars_client::network::names::PAYMENTS;
 use mars_client::protocol::list::PAGE;
 use mars_types::payments::{MerchantsResponse, PaymentResponse, PaymentsResponse, QueryMsg};
 
-use super::lookup::{check_network, payment_of, payment_of_link};
+use super::lookup::payment_of;
 use super::show::{merchants, payments};
 use super::statement::Statement;
 use crate::context::Context;
@@ -73,13 +72,12 @@ impl Payments {
 /// Succeeds only if the merchant has the invoice's payment, so that a script can deliver on success.
 async fn check_invoice(context: &Context, merchant: u32, id_or_link: &str) -> Outcome {
     let (answer, id) = if id_or_link.contains("#pay=") {
-        let signed = SignedInvoice::parse(id_or_link).map_err(|error| Failure::usage(error.to_string()))?;
-        check_network(context, &signed).await?;
+        let signed = context.payments().invoice_in(id_or_link).await?;
         let issuer = signed.invoice.merchant;
         if issuer != merchant {
             return Err(Failure::usage(format!("the link is for merchant {issuer}, not {merchant}")));
         }
-        (payment_of_link(context, &signed).await?, signed.invoice.id)
+        (context.quoted(context.payments().payment_of(&signed).await)?, signed.invoice.id)
     } else {
         (payment_of(context, merchant, id_or_link).await?, id_or_link.into())
     };

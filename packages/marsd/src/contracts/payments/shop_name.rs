@@ -14,10 +14,12 @@ pub fn normalized(name: &str) -> String {
 /// The name in quotes. Warns if it could be mistaken for another. Put it last in its line, after a word of ours:
 /// right-to-left text takes the numbers that follow it along.
 pub fn shown(context: &Context, name: &str) -> String {
-    if let Some(reason) = suspicion(name) {
-        context.warn(format!("this name {reason}: \"{}\"", name.escape_default()));
-    }
+    warning(name).into_iter().for_each(|warning| context.warn(warning));
     quoted(name)
+}
+
+fn warning(name: &str) -> Option<String> {
+    suspicion(name).map(|reason| format!("the name of this shop {reason}: \"{}\"", name.escape_default()))
 }
 
 /// A shop's text in quotes that it cannot leave.
@@ -82,7 +84,7 @@ mod tests {
         let vectors = include_str!("../../../../../tests/vectors/shop-names.json");
         let vectors: std::collections::BTreeMap<String, Vec<String>> = serde_json::from_str(vectors).unwrap();
         for name in &vectors["ordinary"] {
-            assert_eq!(shown(name), format!("\"{name}\""));
+            assert_eq!((quoted(name), warning(name)), (format!("\"{name}\""), None));
         }
         for name in &vectors["suspicious"] {
             assert!(suspicion(name).is_some(), "{name}");
@@ -112,20 +114,20 @@ mod tests {
 
     #[test]
     fn imitations_are_spelled_out() {
-        for (name, warning) in [
+        for (name, reason) in [
             ("M\u{430}rs", r#"mixes scripts: "M\u{430}rs""#),
             ("\u{421}\u{43e}\u{43e}\u{440}", "only looks like ASCII"),
             ("\u{ff2d}ars", "only looks like ASCII"),
             ("Cafe\u{301}", r#"unusual characters: "Cafe\u{301}""#),
             ("C\u{251}fé", "unusual characters"),
         ] {
-            assert!(shown(name).contains(warning), "{}", shown(name));
+            assert!(warning(name).unwrap().contains(reason), "{name}");
         }
     }
 
     #[test]
     fn a_name_cannot_leave_its_quotes() {
-        let text = shown("a\"\u{201d}│\n\u{202e}");
+        let text = quoted("a\"\u{201d}│\n\u{202e}");
         assert_eq!(text.lines().next(), Some(r#""a\"\u{201d}\u{2502}\n\u{202e}""#));
     }
 }

@@ -18,7 +18,7 @@ use crate::failure::{Failure, Outcome};
 use crate::receipt::event::show_income;
 use crate::submit::flags::TxArgs;
 use crate::submit::terms::Gift;
-use crate::submit::{Draft, execute, send_token, submit, submit_to_contract};
+use crate::submit::{Draft, execute, submit, submit_to_contract};
 
 #[derive(Debug, Subcommand)]
 pub enum Payments {
@@ -115,12 +115,8 @@ impl Payments {
                 };
                 let invoice = payment.map_or(invoice, |payment| payment.invoice);
                 let hook = Cw20HookMsg::Refund { merchant, invoice };
-                let token = usdm.asset.cw20_address().unwrap_or_default();
-                let contract = context.contract(PAYMENTS)?;
-                let messages = vec![send_token(context, &tx, token, contract, usdm.value, &hook)?];
-                let receipt = Box::new(show_income::<events::Refunded>);
-                let draft = Draft::of(messages).with_receipt(receipt);
-                return submit(context, &tx, draft).await;
+                let draft = Draft::pay(context, &tx, PAYMENTS, &usdm, &hook)?;
+                return submit(context, &tx, draft.with_receipt(show_income::<events::Refunded>)).await;
             }
             Self::Open { name, tills, payout, gift, tx } => {
                 let payout = payout.map(|account| context.address(&account)).transpose()?;

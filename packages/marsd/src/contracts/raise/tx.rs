@@ -1,26 +1,26 @@
 //! Transactions for the genesis event and the XMS sale.
 
 use clap::{Args, Subcommand, ValueEnum};
-use cosmwasm_std::Addr;
 use mars_client::chain::Included;
 use mars_client::io::json::json_of;
 use mars_client::io::moment::Moment;
 use mars_client::network::names::{GENESIS, SALE};
-use mars_client::protocol::{older, pauses};
+use mars_client::trade::trusted;
 use mars_types::launch::LaunchReceipt;
 use mars_types::{Asset, genesis, sale};
+use serde::Serialize;
 use serde_json::json;
 
 use super::show::{bought, claimed, closed, deposited, launch, outcome, part_of_genesis};
-use super::terms::{genesis_terms, sale_config, sale_terms};
+use super::terms::{genesis_terms, sale_terms};
 use crate::context::Context;
 use crate::contracts::standard::roles::Roles;
-use crate::failure::{Failure, Outcome};
+use crate::failure::Outcome;
 use crate::output::Output;
 use crate::submit::flags::TxArgs;
-use crate::submit::payment::{PaymentMessage, pay, send_xms};
+use crate::submit::payment::send_xms;
 use crate::submit::simulated::{Asked, submit_simulated};
-use crate::submit::{Receipt, submit_to_contract};
+use crate::submit::{Draft, Receipt, submit, submit_to_contract};
 
 #[derive(Debug, Subcommand)]
 pub enum Genesis {
@@ -138,26 +138,24 @@ fn in_units_of(asset: &Asset, show: fn(&Context, &Asset, &Included) -> Option<Ou
     Box::new(move |context: &Context, tx: &Included| show(context, &asset, tx))
 }
 
-/// The asset of a payment like `100USDC`.
-fn asset_of(context: &Context, amount: &str) -> Result<Asset, Failure> {
-    let asset = context.amount(amount)?.asset;
-    context.subject.pays(&asset);
-    Ok(match asset.cw20_address() {
-        Some(token) => Asset::Cw20(Addr::unchecked(token)),
-        None => Asset::Native(asset.base),
-    })
+async fn deposit(
+    context: &Context,
+    tx: &TxArgs,
+    contract: &str,
+    amount: &str,
+    msg: &impl Serialize,
+) -> Outcome {
+    let amount = context.amount(amount)?;
+    context.subject.pays(&amount.asset);
+    let receipt = in_units_of(&trusted((&amount.asset).into()), deposited);
+    submit(context, tx, Draft::pay(context, tx, contract, &amount, msg)?.with_receipt(receipt)).await
 }
 
 impl Genesis {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Deposit(Payment { amount, tx }) => {
-                let message = PaymentMessage {
-                    msg: genesis::ExecuteMsg::Deposit {},
-                    hook: genesis::Cw20HookMsg::Deposit {},
-                };
-                let receipt = in_units_of(&asset_of(context, &amount)?, deposited);
-                pay(context, &tx, GENESIS, &amount, &message, receipt).await
+                deposit(context, &tx, GENESIS, &amount, &genesis::Cw20HookMsg::Deposit {}).await
             }
             Self::Launch(tx) => {
                 let terms = genesis_terms(context).await?;
@@ -193,10 +191,7 @@ impl Sale {
     pub async fn run(self, context: &Context) -> Outcome {
         let (msg, tx) = match self {
             Self::Buy(Payment { amount, tx }) => {
-                let message =
-                    PaymentMessage { msg: sale::ExecuteMsg::Buy {}, hook: sale::Cw20HookMsg::Buy {} };
-                let receipt = in_units_of(&asset_of(context, &amount)?, deposited);
-                return pay(context, &tx, SALE, &amount, &message, receipt).await;
+                return deposit(context, &tx, SALE, &amount, &sale::Cw20HookMsg::Buy {}).await;
             }
             Self::Finish(tx) => return finish(context, &tx).await,
             Self::Claim { part, tx } => return claim(context, part.map(Into::into), &tx).await,
@@ -209,21 +204,10 @@ impl Sale {
 }
 
 async fn finish(context: &Context, tx: &TxArgs) -> Outcome {
-    let config = sale_config(context).await?;
-    let terms = config.terms.clone();
-    // A treasury that does not respond must not stop such a sale.
-    if older::sale_ignores_pauses(&config)
-        && pauses::is_asset_paused(context, terms.asset.clone().into()).await.unwrap_or(false)
-    {
-        context.warn(format!(
-            "the treasury has paused {}; if that coin has failed, the guardian should cancel the sale instead",
-            context.symbol(&terms.asset)
-        ));
-    }
-    let asked = Asked { question: sale::QueryMsg::SimulateFinish {}, msg: sale::ExecuteMsg::Finish {} };
-    let expected =
-        |receipt: &sale::Outcome| Ok(Output::new(json_of(receipt)?, outcome(context, &terms, receipt)?));
-    submit_simulated(context, tx, SALE, &asked, expected, in_units_of(&terms.asset, closed)).await
+    let terms = sale_terms(context).await?;
+    let (draft, receipt) = Draft::planned(context, context.sale().finish(&tx.actor(context)?).await)?;
+    let expected = Output::of(&receipt, outcome(context, &terms, &receipt)?)?;
+    submit(context, tx, draft.expecting(expected).with_receipt(in_units_of(&terms.asset, closed))).await
 }
 
 async fn claim(context: &Context, part: Option<sale::Part>, tx: &TxArgs) -> Outcome {

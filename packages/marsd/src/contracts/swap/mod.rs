@@ -1,7 +1,6 @@
 //! Trades and liquidity.
 
 pub mod args;
-mod create;
 pub mod liquidity;
 pub mod pools;
 pub mod query;

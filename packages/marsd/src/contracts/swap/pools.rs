@@ -1,60 +1,22 @@
-//! Pools of Mars Swap: quotes, the limit on price impact, and amounts.
+//! Parses the assets and amounts of Mars Swap's commands.
 
 use cosmwasm_std::Uint128;
 use mars_client::Error;
 use mars_client::network::Asset;
 use mars_client::network::amount::Amount;
-use mars_client::trade::route::Goal;
-use mars_client::trade::{SwapQuote, quote_swap, trusted};
+use mars_client::protocol::swap::Pair;
 use mars_format::subject::Subject;
 use mars_types::swap::PoolResponse;
-use mars_types::{AssetAmount, AssetUnchecked};
 
 use super::args::Routing;
 use crate::context::Context;
-use crate::contracts::trade::advise;
 use crate::failure::Failure;
 
-/// Finds the best route, simulates the swap, and says if the treasury pays more.
-pub async fn quote(
-    context: &Context,
-    offer: &AssetUnchecked,
-    ask_for: &AssetUnchecked,
-    goal: Goal,
-    routing: &Routing,
-) -> Result<SwapQuote, Failure> {
-    let (from, to) = (context.symbol(offer), context.symbol(ask_for));
-    if offer == ask_for {
-        return Err(Failure::usage(format!("{from} cannot be swapped for itself")));
+impl Routing {
+    pub fn pair(&self, context: &Context, offer: &Asset, ask: &Asset) -> Pair {
+        context.subject.trades(offer, ask);
+        Pair { offer: offer.into(), ask: ask.into(), with_pools: self.with_pool.clone() }
     }
-    let (Goal::Sell(amount) | Goal::Buy(amount)) = goal;
-    if amount == 0 {
-        return Err(Failure::usage(format!("the amount to swap from {from} to {to} is 0")));
-    }
-    context.subject.trades(&context.asset(&offer.to_string())?, &context.asset(&ask_for.to_string())?);
-    let mut network = context.network_file()?.clone();
-    for &pool in &routing.with_pool {
-        let named = context.swap().pool(pool).await?;
-        network.assets.extend(named.assets.into_iter().map(|held| Asset::unnamed(&held.asset.into())));
-    }
-    let quote =
-        quote_swap(&mars_client::Mars::new(context.chain().clone(), network), offer, ask_for, goal).await?;
-    let paid = match goal {
-        Goal::Sell(amount) => Some(amount.into()),
-        Goal::Buy(_) => {
-            quote.as_ref().and_then(|quote| Some(quote.simulation.receipt.as_ref()?.offer.amount))
-        }
-    };
-    if let Some(amount) = paid {
-        let pays = AssetAmount { asset: trusted(offer.clone()), amount };
-        advise(context, &pays, &trusted(ask_for.clone()), quote.as_ref()).await;
-    }
-    quote.ok_or_else(|| {
-        Failure::usage(format!(
-            "no route of at most 4 pools leads from {from} to {to} for this amount; marsd tx trade also tries the treasury, \
-             and --with-pool a pool of unknown tokens"
-        ))
-    })
 }
 
 /// Parses an amount of LP tokens: `5LP` or `5MLP-1`, or in base units `5000000ulp` or `5000000cw20:ADDRESS`.

@@ -3,14 +3,13 @@ use mars_client::io::json::json_of;
 use mars_client::network::names::SWAP;
 use mars_client::protocol::list::PAGE;
 use mars_client::protocol::pools::pool_of;
-use mars_client::trade::SwapQuote;
+use mars_client::protocol::swap::Pair;
 use mars_client::trade::route::Goal;
-use mars_types::AssetUnchecked;
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::swap::{QueryMsg, Switch};
 
 use super::args::Routing;
-use super::pools::quote;
+
 use super::show::{observed, pool_fields, pool_row, swap_receipt};
 use crate::context::Context;
 use crate::contracts::price;
@@ -86,16 +85,14 @@ impl Swap {
                 Ok(Output::new(json_of(&response)?, pool_fields(context, &response)))
             }
             Self::SimulateSell { amount, asset, routing } => {
-                let (amount, ask_for) = (context.amount(&amount)?, context.asset_id(&asset)?);
-                let goal = Goal::Sell(amount.value.u128());
-                let offer = AssetUnchecked::from(&amount.asset);
-                quote_output(context, &quote(context, &offer, &ask_for, goal, &routing).await?).await
+                let amount = context.amount(&amount)?;
+                let pair = routing.pair(context, &amount.asset, &context.asset(&asset)?);
+                quote(context, &pair, Goal::Sell(amount.value.u128())).await
             }
             Self::SimulateBuy { amount, asset, routing } => {
-                let (amount, offer) = (context.amount(&amount)?, context.asset_id(&asset)?);
-                let goal = Goal::Buy(amount.value.u128());
-                let ask_for = AssetUnchecked::from(&amount.asset);
-                quote_output(context, &quote(context, &offer, &ask_for, goal, &routing).await?).await
+                let amount = context.amount(&amount)?;
+                let pair = routing.pair(context, &context.asset(&asset)?, &amount.asset);
+                quote(context, &pair, Goal::Buy(amount.value.u128())).await
             }
             Self::Observe { pool } => {
                 let response = context.swap().observe(vec![pool], WINDOWS.to_vec()).await?;
@@ -125,7 +122,8 @@ impl Swap {
 }
 
 /// Shows a quote. A refusal is a valid result here, not an error.
-async fn quote_output(context: &Context, quote: &SwapQuote) -> Outcome {
+async fn quote(context: &Context, pair: &Pair, goal: Goal) -> Outcome {
+    let quote = &context.quoted(context.swap().quote(pair, goal).await)?;
     let output = simulated_as(json_of(quote)?, &quote.simulation, |receipt| {
         Ok(swap_receipt(context, receipt, quote.price_impact))
     })?;

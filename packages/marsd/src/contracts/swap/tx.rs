@@ -1,19 +1,17 @@
-use cosmwasm_std::Uint128;
-use mars_client::Any;
 use mars_client::network::amount::Amount;
 use mars_client::network::names::SWAP;
 use mars_client::protocol::older;
-use mars_types::swap::{CreationFee, Cw20HookMsg, ExecuteMsg, Fee, NewPool, Params, Switch};
-use mars_types::{Bps, Refusal, Simulation};
+use mars_types::Bps;
+use mars_types::swap::{CreationFee, ExecuteMsg, Fee, NewPool, Params, Switch};
 
 use super::args::{Swap, SwitchArgs};
-use super::create::create;
-use super::liquidity::{collect_fees, provide, withdraw};
+use super::show::collected;
+use crate::submit::{execute, submit_to_contract};
+
+use super::liquidity::{create, provide, withdraw};
 use super::trade::{buy, sell};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::submit::flags::TxArgs;
-use crate::submit::{send_token, submit_to_contract};
 
 impl Swap {
     pub async fn run(self, context: &Context) -> Outcome {
@@ -27,11 +25,12 @@ impl Swap {
                     Some(amplification) => NewPool::Stable { amplification },
                     None => NewPool::ConstantProduct {},
                 };
-                let assets = assets.iter().map(|name| context.asset_id(name)).collect::<Result<_, _>>()?;
-                let msg = ExecuteMsg::CreatePool { pool, assets };
-                return create(context, &tx, &msg, max_creation_fee.as_deref()).await;
+                return create(context, &tx, pool, &assets, max_creation_fee.as_deref()).await;
             }
-            Self::CollectFees { pools, tx } => return collect_fees(context, pools, &tx).await,
+            Self::CollectFees { pools, tx } => {
+                return execute(context, &tx, SWAP, &ExecuteMsg::CollectFees { pools }, Box::new(collected))
+                    .await;
+            }
             Self::RegisterNative { denom, decimals, tx } => {
                 (ExecuteMsg::RegisterNative { denom, decimals }, tx)
             }
@@ -102,31 +101,4 @@ impl Swap {
 
 async fn needs_both_pauses(context: &Context) -> Result<bool, Failure> {
     Ok(older::paused_pools_take_deposits(context.chain(), context.contract(SWAP)?).await?)
-}
-
-/// Returns the receipt, or fails if the contract would reject it.
-pub(super) fn receipt_or_refusal<T>(simulation: Simulation<T>) -> Result<T, Failure> {
-    match (simulation.receipt, simulation.refusal) {
-        (Some(receipt), _) => Ok(receipt),
-        (None, Some(refusal)) => Err(Failure::would_refuse(refusal)),
-        (None, None) => {
-            let refusal = Refusal::new(
-                mars_types::RefusalCode::Chain,
-                "the contract returned neither receipt nor refusal",
-                "",
-                "",
-            );
-            Err(Failure::would_refuse(refusal))
-        }
-    }
-}
-
-pub(super) fn send(
-    context: &Context,
-    tx: &TxArgs,
-    token: &str,
-    amount: Uint128,
-    hook: &Cw20HookMsg,
-) -> Result<Any, Failure> {
-    send_token(context, tx, token, context.contract(SWAP)?, amount, hook)
 }

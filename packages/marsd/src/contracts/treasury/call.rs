@@ -2,7 +2,6 @@
 
 use mars_client::io::json::json_of;
 use mars_client::network::names::TREASURY;
-use mars_client::tx::message;
 use mars_types::Simulation;
 use mars_types::treasury::{ExecuteMsg, QueryMsg};
 use serde::Serialize;
@@ -49,9 +48,6 @@ pub async fn send(
     expected: Option<Output>,
     receipt: Receipt,
 ) -> Outcome {
-    let sender = tx.sender(context)?;
-    let address = context.contract(TREASURY)?;
-    let execute = message::execute(sender.as_ref(), address, msg, vec![])?;
-    let draft = Draft::of(vec![execute]).expecting(expected).with_receipt(receipt);
-    submit(context, tx, draft).await
+    submit(context, tx, Draft::call(context, tx, TREASURY, msg)?.expecting(expected).with_receipt(receipt))
+        .await
 }

@@ -11,4 +11,3 @@ pub mod show;
 pub mod solvency;
 pub mod trade;
 pub mod tx;
-pub mod warn;

@@ -9,13 +9,13 @@ use mars_types::treasury::{
 use serde_json::json;
 
 use super::call::{expected, send, simulate};
-use super::warn;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
 use crate::output::table::{Table, fields, list};
 use crate::receipt::event;
 use crate::submit::flags::TxArgs;
+use crate::submit::{Draft, submit};
 
 /// The columns of a list of settled claims.
 const SETTLED: [&str; 6] = [">claim", "owner", ">burned", ">received", ">returned", ">still queued"];
@@ -33,12 +33,9 @@ pub async fn settle(context: &Context, limit: u32, tx: &TxArgs) -> Outcome {
 }
 
 pub async fn cancel(context: &Context, id: u64, tx: &TxArgs) -> Outcome {
-    let receipt: Option<CancelReceipt> = simulate(context, tx, &QueryMsg::SimulateCancel { id }).await?;
-    if let Some(receipt) = receipt.as_ref().filter(|receipt| !receipt.fee.is_zero()) {
-        warn::of_cancelling(context, receipt).await;
-    }
+    let (draft, receipt) = Draft::planned(context, context.treasury().cancel(&tx.actor(context)?, id).await)?;
     let expected = expected(receipt.as_ref(), |receipt| cancel_receipt(context, receipt))?;
-    send(context, tx, &ExecuteMsg::Cancel { id }, expected, Box::new(cancelled)).await
+    submit(context, tx, draft.expecting(expected).with_receipt(cancelled)).await
 }
 
 pub fn settle_receipt(context: &Context, receipt: &SettleReceipt) -> Result<Table, Failure> {

@@ -3,8 +3,6 @@ use std::path::Path;
 use mars_client::io::{json, text};
 use mars_client::network::amount::Amount;
 use mars_client::network::names::TREASURY;
-use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_client::tx::message;
 use mars_types::Bps;
 use mars_types::treasury::{AssetCap, Cw20HookMsg, ExecuteMsg, LowerLimits, Params, SwitchUnchecked};
 
@@ -16,8 +14,7 @@ use crate::context::assets::of_token;
 use crate::contracts::swap::pools::{in_order, lp_amount};
 use crate::failure::{Failure, Outcome};
 use crate::input::json_message;
-use crate::submit::flags::TxArgs;
-use crate::submit::{Draft, send_token, submit, submit_to_contract};
+use crate::submit::{Draft, submit, submit_to_contract};
 
 impl Treasury {
     pub async fn run(self, context: &Context) -> Outcome {
@@ -69,8 +66,24 @@ impl Treasury {
             }
             Self::DeclareRecovery(tx) => (ExecuteMsg::DeclareRecovery {}, tx),
             Self::EndRecovery(tx) => (ExecuteMsg::EndRecovery {}, tx),
-            Self::FundReserve { amount, tx } => return fund_reserve(context, &amount, &tx).await,
-            Self::FundSurplus { amount, tx } => return fund_surplus(context, &amount, &tx).await,
+            Self::FundReserve { amount, tx } => {
+                let amount = of_token(context, &amount, "xms")?;
+                return submit(
+                    context,
+                    &tx,
+                    Draft::pay(context, &tx, TREASURY, &amount, &Cw20HookMsg::FundReserve {})?,
+                )
+                .await;
+            }
+            Self::FundSurplus { amount, tx } => {
+                let amount = context.amount(&amount)?;
+                return submit(
+                    context,
+                    &tx,
+                    Draft::pay(context, &tx, TREASURY, &amount, &Cw20HookMsg::FundSurplus {})?,
+                )
+                .await;
+            }
             Self::Poke(tx) => (ExecuteMsg::Poke {}, tx),
             Self::RecordNonCirculating { contract, tx } => {
                 (ExecuteMsg::RecordNonCirculating { contract: context.address(&contract)? }, tx)
@@ -118,26 +131,6 @@ impl Treasury {
         };
         submit_to_contract(context, &tx, TREASURY, &msg).await
     }
-}
-
-async fn fund_reserve(context: &Context, amount: &str, tx: &TxArgs) -> Outcome {
-    let amount = of_token(context, amount, "xms")?;
-    let (xms, treasury) = (context.contract("xms")?, context.contract(TREASURY)?);
-    let fund = send_token(context, tx, xms, treasury, amount.value, &Cw20HookMsg::FundReserve {})?;
-    submit(context, tx, Draft::of(vec![fund])).await
-}
-
-async fn fund_surplus(context: &Context, amount: &str, tx: &TxArgs) -> Outcome {
-    let Amount { value, asset } = context.amount(amount)?;
-    let treasury = context.contract(TREASURY)?;
-    let fund = match asset.cw20_address() {
-        Some(token) => send_token(context, tx, token, treasury, value, &Cw20HookMsg::FundSurplus {})?,
-        None => {
-            let coin = Coin { denom: asset.base.clone(), amount: value.to_string() };
-            message::execute(tx.sender(context)?.as_ref(), treasury, &ExecuteMsg::FundSurplus {}, vec![coin])?
-        }
-    };
-    submit(context, tx, Draft::of(vec![fund])).await
 }
 
 fn switch_id(context: &Context, text: &str) -> Result<SwitchUnchecked, Failure> {

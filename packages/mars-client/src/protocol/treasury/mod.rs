@@ -1,14 +1,19 @@
 //! The treasury, which issues and redeems USDM.
 
+mod exit;
+mod issue;
+
 use cosmwasm_std::Uint128;
 use mars_types::launch::{LaunchReceipt, LaunchTerms};
 use mars_types::pause::PausesResponse;
 use mars_types::treasury::{
-    AllocateReceipt, AssetsResponse, BasketReceipt, BasketTerms, EpochResponse, ExitWindowResponse,
-    MintRequirement, PositionsResponse, QueryMsg, Queue, RecoveryResponse, SolvencyResponse, Switch,
+    AllocateReceipt, AssetsResponse, BasketReceipt, BasketTerms, CancelReceipt, EpochResponse,
+    ExitWindowResponse, MintRequirement, PositionsResponse, QueryMsg, Queue, RecoveryResponse,
+    SolvencyResponse, Switch,
 };
 use mars_types::{AssetUnchecked, Simulation};
 
+pub use self::exit::Basket;
 use crate::network::names::TREASURY;
 
 contract! {
@@ -16,6 +21,7 @@ contract! {
     Treasury = treasury(TREASURY);
 
     RequiredForMint => fn required_for_mint(asset: AssetUnchecked, usdm: Uint128) -> MintRequirement;
+    SimulateCancel => fn simulate_cancel(id: u64) -> Simulation<CancelReceipt>;
     SimulateClaimBasket => fn simulate_claim_basket(id: Option<u64>, amount: Option<Uint128>, basket: BasketTerms)
         -> Simulation<BasketReceipt>;
     Queue => fn queue() -> Queue;

@@ -1,9 +1,14 @@
 //! Mars Swap.
 
+mod liquidity;
+mod trade;
+
 use mars_types::AssetUnchecked;
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::swap::{ConfigResponse, ObserveResponse, PoolResponse, PoolsResponse, QueryMsg, Switch};
 
+pub use self::liquidity::{Deposit, Withdrawal};
+pub use self::trade::{Pair, Swapped};
 use crate::Result;
 use crate::network::names::SWAP;
 use crate::protocol::list::PAGE;
