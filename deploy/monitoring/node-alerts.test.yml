@@ -1,5 +1,5 @@
 # Tests of the rules that marsd chain collect writes, for promtool test rules in a checkout.
-rule_files: [../../packages/marsd/assets/launch/node-alerts.yml]
+rule_files: [../../packages/mars-deploy/assets/launch/node-alerts.yml]
 evaluation_interval: 1m
 
 tests:

@@ -53,7 +53,7 @@ func TestEveryBatchOfTheRelayerFits(t *testing.T) {
 	size := setting("max_tx_size")
 	batch := setting("max_msg_num")*float64(dearest) + size*float64(authtypes.DefaultTxSizeCostPerByte)
 	t.Logf("a batch can need %.0f gas", batch)
-	require.LessOrEqual(t, batch, limit("marsd/assets/launch/configure-node", "wasm.simulation_gas_limit "))
+	require.LessOrEqual(t, batch, limit("mars-deploy/assets/launch/configure-node", "wasm.simulation_gas_limit "))
 	require.LessOrEqual(t, batch, setting("default_gas"), "Hermes takes this for a batch that it cannot simulate yet")
 	require.LessOrEqual(t, setting("default_gas")*setting("gas_multiplier"), setting("max_gas"))
 	require.LessOrEqual(t, setting("max_gas"), limit("mars-deploy/src/mars_chain/rules.rs", "MAX_BLOCK_GAS: u64 = ")/2,
@@ -64,7 +64,7 @@ func TestEveryBatchOfTheRelayerFits(t *testing.T) {
 	require.GreaterOrEqual(t, updates, 1.0)
 	require.LessOrEqual(t, updates*float64(c.weight(update)), min(batch, consensus.MaxWeight))
 	// A broadcast is Base64 in JSON.
-	require.LessOrEqual(t, size*4/3+1024, 1024*limit("marsd/assets/launch/nginx.conf", "client_max_body_size "))
+	require.LessOrEqual(t, size*4/3+1024, 1024*limit("mars-deploy/assets/launch/nginx.conf", "client_max_body_size "))
 }
 
 func numberAfter(t *testing.T, text []byte, prefix string) float64 {

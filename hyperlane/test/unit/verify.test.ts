@@ -58,7 +58,7 @@ it("verify recognizes a revert that only the error's data names", async (test) =
 });
 
 it("verify knows the contract of every earlier release", async () => {
-  const listed = await readFile(inCheckout("packages/marsd/assets/releases.txt"), "utf8");
+  const listed = await readFile(inCheckout("packages/mars-deploy/assets/releases.txt"), "utf8");
   const releases = listed.matchAll(/^(\S+) +(\w+) +mars_hyperlane\.wasm$/gm);
   assert.deepEqual(
     EARLIER_RELEASES,

@@ -8,13 +8,12 @@
 //! | Input and files | [`io`], [`table`], [`network`], [`keyring`] |
 //! | A Cosmos chain | [`chain`] queries it, [`tx`] signs and sends, and [`interchain`] reaches other chains |
 //! | The protocol's state | [`Mars`] is the handle, [`protocol`] has a module for each contract, and [`coins`] for the two forms of USDM and XMS |
-//! | What users do | [`trade`], [`checkout`], [`statement`], [`proposal`], [`deploy`] |
+//! | What users do | [`trade`], [`checkout`], [`statement`], [`proposal`] |
 
 pub mod chain;
 pub mod checkout;
 pub mod coins;
 
-pub mod deploy;
 mod error;
 pub mod interchain;
 pub mod io;

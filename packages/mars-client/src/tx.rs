@@ -244,7 +244,7 @@ impl Signer {
         &self.address
     }
 
-    pub(crate) fn chain(&self) -> &Chain {
+    pub fn chain(&self) -> &Chain {
         &self.chain
     }
 

@@ -4,7 +4,6 @@ use std::fs;
 use std::path::PathBuf;
 
 use mars_client::coins::Coins;
-use mars_client::deploy::Deployment;
 use mars_client::keyring::{Backend, Keyring};
 use mars_client::network::Network;
 use mars_client::protocol::airdrop::{Entry, Published};
@@ -50,26 +49,6 @@ fn network_file() {
     assert_eq!(fs::read_to_string(copy).unwrap(), fs::read_to_string(stored("network.json")).unwrap());
 }
 
-#[test]
-fn deployment_file() {
-    let deployment = Deployment::load(&stored("local.toml")).unwrap();
-    let names: Vec<&str> = deployment.contracts.iter().map(|contract| contract.name.as_str()).collect();
-    let all = ["usdm", "xms", "oracle", "treasury", "swap", "staking", "collector", "governance"];
-    assert_eq!(names, all);
-    assert_eq!(deployment.sources[3].opening.unwrap().to_string(), "0.25");
-    assert_eq!((deployment.assets.len(), deployment.pools.len(), deployment.routes.len()), (3, 3, 2));
-    assert_eq!(deployment.hand_over.as_deref(), Some("governance"));
-}
-
-#[test]
-fn deployment_files_with_the_launch_and_the_bridge() {
-    let load = |name| Deployment::load(&stored_by_0_15(name)).unwrap();
-    let local = load("local.toml");
-    assert_eq!((local.contracts.len(), local.pools.len(), local.collateral.len()), (16, 4, 2));
-    assert_eq!(load("before-launch.toml").contracts.len(), 16, "it extends local.toml");
-    assert_eq!(load("bridge.toml").contracts[0].name, "bridge");
-}
-
 /// Saving it again must not change it.
 #[test]
 fn network_file_with_coins_and_a_delegator() {
@@ -82,29 +61,6 @@ fn network_file_with_coins_and_a_delegator() {
     let copy = folder.path().join("network.json");
     network.save(&copy).unwrap();
     assert_eq!(fs::read_to_string(copy).unwrap(), fs::read_to_string(path).unwrap());
-}
-
-#[test]
-fn deployment_file_with_a_bond_and_changes_to_its_base() {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/stored/0.16.0/mars-chain.toml");
-    let deployment = Deployment::load(&path).unwrap();
-    let Deployment { surplus, fee_reserve, bond, .. } = deployment.clone();
-    assert_eq!((surplus.as_deref(), fee_reserve.as_deref()), (Some("500000USDC"), Some("1000XMS")));
-    let bond = bond.unwrap();
-    assert_eq!(
-        (bond.amount.as_str(), bond.validators.len(), bond.min_validators),
-        ("150000000XMS", 1, Some(1))
-    );
-    let init =
-        |name| deployment.contracts.iter().find(|contract| contract.name == name).map(|found| &found.init);
-    assert_eq!(init("governance").unwrap()["pace"], "network");
-    assert_eq!(init("treasury").unwrap()["guardian"]["address"], MINTER);
-    assert_eq!(
-        deployment.sources[0].feeders.as_ref().unwrap()[0],
-        "mars1a7r39n8m75r2mtcuq2cvanpawyxlsxnqr3ff4h"
-    );
-    assert_eq!(init("usdm").unwrap()["coin"], "uusdm");
-    assert!(init("gateway").is_some() && init("bond").is_some() && init("sale").is_none());
 }
 
 /// The root is on a chain, so the proofs must never change.

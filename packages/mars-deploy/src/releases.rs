@@ -11,7 +11,7 @@ use crate::built_in;
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The version, checksum and file of each earlier contract. 0.1.0 published no checksums.
-const EARLIER: &str = include_str!("../../marsd/assets/releases.txt");
+const EARLIER: &str = include_str!("../assets/releases.txt");
 
 /// The newest first.
 static ALL: LazyLock<Vec<Released>> = LazyLock::new(|| {

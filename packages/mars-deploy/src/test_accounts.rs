@@ -2,8 +2,8 @@
 
 use std::sync::LazyLock;
 
+use crate::deployment::allows_test_keys;
 use mars_client::Error;
-use mars_client::deploy::allows_test_keys;
 use mars_client::keyring::{HdPath, Key, Words};
 use mars_client::network::Network;
 use mars_codec::address::decode_with_any_prefix;

@@ -46,7 +46,7 @@ pub fn check(text: &str) -> Result<(), Mistyped> {
 }
 
 /// Checks each string of a file or message that is a single word, so that prose can mention any spelling.
-pub(crate) fn check_all(value: &Value) -> Result<(), Mistyped> {
+pub fn check_all(value: &Value) -> Result<(), Mistyped> {
     match value {
         Value::String(text) if !text.trim().contains(char::is_whitespace) => check(text.trim()),
         Value::Array(items) => items.iter().try_for_each(check_all),

@@ -59,7 +59,7 @@ pub fn parse(text: &str) -> Result<Decimal, DecimalError> {
 }
 
 /// Deserializes an optional field that is a number or a string.
-pub(crate) fn optional<'de, D: Deserializer<'de>>(file: D) -> Result<Option<Decimal>, D::Error> {
+pub fn optional<'de, D: Deserializer<'de>>(file: D) -> Result<Option<Decimal>, D::Error> {
     #[derive(serde::Deserialize)]
     #[serde(untagged)]
     enum Input {

@@ -14,7 +14,7 @@ pub fn load<T: DeserializeOwned>(what: &str, path: &Path) -> Result<T> {
 }
 
 /// Like [`load`], for a text that has been read from `path`.
-pub(crate) fn parse<T: DeserializeOwned>(what: &str, path: &Path, text: &str) -> Result<T> {
+pub fn parse<T: DeserializeOwned>(what: &str, path: &Path, text: &str) -> Result<T> {
     let has_json_extension = path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("json"));
     let is_invalid_json = || has_json_extension && text.parse::<toml::Table>().is_err();
     if text.trim_start().starts_with('{') || is_invalid_json() {

@@ -6,5 +6,5 @@ pub mod document;
 pub mod http;
 pub mod json;
 pub mod moment;
-pub(crate) mod substitution;
+pub mod substitution;
 pub mod text;

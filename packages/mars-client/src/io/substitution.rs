@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::{Error, Result};
 
 /// Replaces every `${NAME}` in `text` with the address of NAME.
-pub(crate) fn substitute(text: &str, resolve: &dyn Fn(&str) -> Result<String>) -> Result<String> {
+pub fn substitute(text: &str, resolve: &dyn Fn(&str) -> Result<String>) -> Result<String> {
     let mut result = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("${") {
@@ -20,12 +20,12 @@ pub(crate) fn substitute(text: &str, resolve: &dyn Fn(&str) -> Result<String>) -
 }
 
 /// Replaces every `${NAME}` in all strings of `value` with the address of NAME.
-pub(crate) fn substitute_all(value: &Value, resolve: &dyn Fn(&str) -> Result<String>) -> Result<Value> {
+pub fn substitute_all(value: &Value, resolve: &dyn Fn(&str) -> Result<String>) -> Result<Value> {
     map_strings(value, &|text| Ok(substitute(text, resolve)?.into()))
 }
 
 /// Replaces all strings of `value`.
-pub(crate) fn map_strings(value: &Value, replace: &dyn Fn(&str) -> Result<Value>) -> Result<Value> {
+pub fn map_strings(value: &Value, replace: &dyn Fn(&str) -> Result<Value>) -> Result<Value> {
     Ok(match value {
         Value::String(text) => replace(text)?,
         Value::Array(list) => {

@@ -40,7 +40,7 @@ pub fn read(what: &str, path: &Path) -> Result<String> {
 }
 
 /// An error about the content of a file.
-pub(crate) fn file_error(what: &str, path: &Path, why: &dyn std::fmt::Display) -> Error {
+pub fn file_error(what: &str, path: &Path, why: &dyn std::fmt::Display) -> Error {
     Error::Config(format!("{}: {why}", describe_file(what, path)))
 }
 

@@ -197,16 +197,16 @@ impl Backing {
         risks
     }
 
-    pub(crate) fn set_cap(&mut self, asset: AssetUnchecked, cap: Uint128) {
+    pub fn set_cap(&mut self, asset: AssetUnchecked, cap: Uint128) {
         set(&mut self.capped, asset, !cap.is_zero());
     }
 
-    pub(crate) fn set_fixed(&mut self, asset: AssetUnchecked, is_fixed: bool) {
+    pub fn set_fixed(&mut self, asset: AssetUnchecked, is_fixed: bool) {
         set(&mut self.fixed, asset, is_fixed);
     }
 
     /// Takes some or all of the treasury's parameters.
-    pub(crate) fn set_params(&mut self, params: &Value) {
+    pub fn set_params(&mut self, params: &Value) {
         self.set_limit(
             params.pointer("/mint_limit/rate").and_then(|rate| Bps::deserialize(rate).ok()),
             params.pointer("/mint_limit/floor").and_then(|floor| Uint128::deserialize(floor).ok()),

@@ -20,7 +20,7 @@ pub const OLDEST_SUPPORTED: &str = "0.23.0";
 
 /// Loans from before 0.17.0 rely on their oracle to reject a sudden price, which later oracles do not. An
 /// upgrade from before 0.16.0 needs the other three with them.
-pub(crate) const MIGRATED_TOGETHER: [&str; 5] = ["oracle", "fixed-income", "treasury", "swap", "governance"];
+pub const MIGRATED_TOGETHER: [&str; 5] = ["oracle", "fixed-income", "treasury", "swap", "governance"];
 
 /// Which of these contracts, by name and address, are too old, and how to upgrade them. None if all are supported. A
 /// deployment has mixed versions between two proposals, so each is asked.
@@ -75,7 +75,7 @@ pub fn sale_ignores_pauses(config: &sale::ConfigResponse) -> bool {
 
 /// Names the treasury in a sale's instantiate message, unless it has one. Deployment files and sales from before
 /// 0.23.0 do not.
-pub(crate) fn add_treasury_to_sale(init: &mut Value, treasury: Value) {
+pub fn add_treasury_to_sale(init: &mut Value, treasury: Value) {
     if let Some(fields) = init.as_object_mut() {
         fields.entry("treasury").or_insert(treasury);
     }
@@ -113,12 +113,12 @@ pub async fn reserve_limits(chain: &Chain, treasury: &str) -> Result<Option<Rese
 }
 
 /// None from a token before 0.16.0, which cannot have a coin.
-pub(crate) async fn coins(chain: &Chain, token: &str) -> Result<Option<CoinsResponse>> {
+pub async fn coins(chain: &Chain, token: &str) -> Result<Option<CoinsResponse>> {
     if_known(chain, token, &token::QueryMsg::Coins {}).await
 }
 
 /// None from a gateway before 0.18.0, which cannot pay invoices.
-pub(crate) async fn payments(chain: &Chain, gateway: &str) -> Result<Option<gateway::PaymentsResponse>> {
+pub async fn payments(chain: &Chain, gateway: &str) -> Result<Option<gateway::PaymentsResponse>> {
     if_known(chain, gateway, &gateway::QueryMsg::Payments {}).await
 }
 

@@ -2,7 +2,7 @@
 
 use super::file::{ChainFile, TestCoin};
 
-const TEMPLATE: &str = include_str!("../../../marsd/assets/launch/faucet.env");
+const TEMPLATE: &str = include_str!("../../assets/launch/faucet.env");
 
 /// How many requests for a coin the faucet's balance lasts.
 const CREDITS: u64 = 100_000;

@@ -10,13 +10,13 @@ use serde_json::json;
 use super::file::{ChainFile, NetworkType};
 use super::{USDM, XMS, faucet, peers, voucher};
 
-const NODE: &str = include_str!("../../../marsd/assets/launch/configure-node");
-const KEEPER: &str = include_str!("../../../marsd/assets/launch/keeper.toml");
-const FEEDER: &str = include_str!("../../../marsd/assets/launch/feeder.toml");
-const GUARD: &str = include_str!("../../../marsd/assets/launch/guard.toml");
-const PEG: &str = include_str!("../../../marsd/assets/launch/peg.toml");
-const PROXY: &str = include_str!("../../../marsd/assets/launch/nginx.conf");
-const ALERTS: &str = include_str!("../../../marsd/assets/launch/node-alerts.yml");
+const NODE: &str = include_str!("../../assets/launch/configure-node");
+const KEEPER: &str = include_str!("../../assets/launch/keeper.toml");
+const FEEDER: &str = include_str!("../../assets/launch/feeder.toml");
+const GUARD: &str = include_str!("../../assets/launch/guard.toml");
+const PEG: &str = include_str!("../../assets/launch/peg.toml");
+const PROXY: &str = include_str!("../../assets/launch/nginx.conf");
+const ALERTS: &str = include_str!("../../assets/launch/node-alerts.yml");
 
 /// The highest gas price of a keeper that has to compete for room, as a multiple of the minimum.
 const MAX_BID: u64 = 100;

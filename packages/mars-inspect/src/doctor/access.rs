@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use cw_ownable::Ownership;
 use mars_client::chain::Chain;
-use mars_client::deploy::is_for_tests;
 use mars_client::network::names::{BRIDGE, DAO};
 use mars_client::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
 use mars_client::protocol::{guardian, older};
 use mars_client::tx::message;
 use mars_client::{AccountId, Error, Kind, Mars};
+use mars_deploy::deployment::is_for_tests;
 use mars_deploy::test_accounts;
 use mars_format::figures::{span, utc};
 use mars_types::Contract;

@@ -2,8 +2,8 @@
 
 use cosmwasm_std::Decimal;
 use mars_client::Mars;
-use mars_client::deploy::MIN_FEEDERS;
 use mars_client::network::Network;
+use mars_deploy::deployment::MIN_FEEDERS;
 use mars_deploy::test_accounts;
 use mars_format::refusal::Readable;
 use mars_types::AssetUnchecked;

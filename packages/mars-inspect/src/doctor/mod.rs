@@ -20,12 +20,12 @@ use std::fmt;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use mars_client::chain::{Chain, Status};
-use mars_client::deploy::is_for_tests;
 use mars_client::network::{Api, Network};
 use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
 use mars_client::protocol::pauses::{Switch, switches};
 use mars_client::protocol::queue::Waiting;
 use mars_client::{Error, Mars};
+use mars_deploy::deployment::is_for_tests;
 use mars_format::figures::{count, length, span};
 use mars_format::pauses::{paused_until, stopped_by};
 use mars_format::refusal::Readable;

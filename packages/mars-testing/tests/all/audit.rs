@@ -147,9 +147,9 @@ fn no_module_of_marsd_imports_a_higher_one() {
 #[test]
 fn marsd_overwrites_no_file_in_place() {
     let exceptions = [
-        ("mars-client/src/deploy/shipped.rs", "only tests use it"),
         ("mars-client/src/io/atomic_file.rs", "drafts and streams"),
         ("mars-deploy/src/built_in.rs", "a new temporary folder"),
+        ("mars-deploy/src/deployment/shipped.rs", "only tests use it"),
         ("mars-exec/src/wasm/compiled.rs", "a cache that is checked before use"),
         ("mars-keeper/src/spending.rs", "a record of fixed length, which must not need free space"),
         ("marsd/src/local/up/mod.rs", "logs, which each start begins anew"),

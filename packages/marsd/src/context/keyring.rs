@@ -1,7 +1,7 @@
 //! Chooses the keyring. Only the user, and never a network file, can expose a real key.
 
-use mars_client::deploy::is_for_tests;
 use mars_client::keyring::{Backend, Keyring};
+use mars_deploy::deployment::is_for_tests;
 
 use super::{Context, Result};
 use crate::failure::Failure;

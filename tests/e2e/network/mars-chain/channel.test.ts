@@ -27,7 +27,7 @@ const CASHED_OUT = 999_500n;
 const trader = chain.address("trader");
 const proxiedLimit =
   /wasm\.simulation_gas_limit (\d+)/.exec(
-    readFileSync(file("packages/marsd/assets/launch/configure-node"), "utf8"),
+    readFileSync(file("packages/mars-deploy/assets/launch/configure-node"), "utf8"),
   )?.[1] ?? assert.fail("configure-node sets no limit for simulations");
 
 /** Restarts the node that Hermes uses. */

@@ -4,7 +4,7 @@ use std::fmt::{Arguments, Debug};
 
 use cosmwasm_std::{Addr, CosmosMsg, Decimal, Uint128, to_json_binary};
 use cw20::Cw20ExecuteMsg;
-use mars_client::deploy::Deployment;
+use mars_deploy::deployment::Deployment;
 use mars_testing::{Mars, Snapshot, Token, Who};
 use mars_types::{Asset, Bps, fixed_income, governance, treasury};
 use serde::Serialize;

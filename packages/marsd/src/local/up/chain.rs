@@ -5,7 +5,7 @@ use std::thread;
 use std::time::Duration;
 
 use mars_client::chain::Chain;
-use mars_client::deploy::Upload;
+use mars_deploy::deployment::Upload;
 use mars_deploy::test_accounts::{self, LOCAL_CHAIN_ID};
 use mars_devnet::announcement::Announcement;
 use mars_devnet::demo;

@@ -11,13 +11,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use mars_client::deploy::{Deployment, Event};
 use mars_client::io::atomic_file;
 use mars_client::io::json::json_of;
 use mars_client::keyring::Backend;
 use mars_client::network::Network;
 use mars_client::tx::GAS_ADJUSTMENT;
 use mars_deploy::built_in;
+use mars_deploy::deployment::{Deployment, Event};
 use mars_deploy::test_accounts::LOCAL_CHAIN_ID;
 use mars_devnet::app::{self, Site};
 use mars_devnet::demo::Console;

@@ -6,7 +6,6 @@ use std::thread;
 
 use clap::Args;
 use mars_client::chain::Status;
-use mars_client::deploy::{ApplyOptions, Deployment, Event, Plan, Upload, is_for_tests};
 use mars_client::io::atomic_file;
 use mars_client::io::json::json_of;
 use mars_client::keyring::Backend;
@@ -14,6 +13,7 @@ use mars_client::network::Network;
 use mars_client::plan::Reason;
 use mars_client::tx::{FeeChoice, Signer};
 use mars_client::{AccountId, Error, Mars};
+use mars_deploy::deployment::{ApplyOptions, Deployment, Event, Plan, Upload, is_for_tests};
 use mars_deploy::test_accounts;
 use mars_format::figures::utc;
 

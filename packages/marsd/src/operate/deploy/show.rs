@@ -1,7 +1,7 @@
 use std::path::PathBuf;
 
-use mars_client::deploy::{Event, Step};
 use mars_client::network::Network;
+use mars_deploy::deployment::{Event, Step};
 use serde_json::json;
 
 use crate::context::Context;

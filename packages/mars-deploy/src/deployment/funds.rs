@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use cosmrs::proto::cosmos::base::v1beta1::Coin;
 use cosmwasm_std::Uint128;
 use cw20::{BalanceResponse, Cw20QueryMsg};
+use mars_client::chain::Chain;
+use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
+use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::tx::FeeChoice;
+use mars_client::{Error, Result};
 use serde_json::Value;
 
 use super::coins::Opening;
 use super::plan::Plan;
-use crate::chain::Chain;
-use crate::network::Asset;
-use crate::network::amount::Amount;
-use crate::tx::FeeChoice;
-use crate::{Error, Result};
 
 /// Gas that wasmd charges per byte of stored code, and the minimum gas of a message.
 const GAS_PER_CODE_BYTE: u64 = 3;

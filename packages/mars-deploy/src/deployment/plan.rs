@@ -6,20 +6,19 @@ use std::path::PathBuf;
 use std::thread;
 use std::time::Duration;
 
-use cosmrs::Any;
+use mars_client::chain::Included;
+use mars_client::network::amount::Amount;
+use mars_client::network::{Asset, Contract, Network};
+use mars_client::proposal::{Action, Proposal};
+use mars_client::tx::message::{self, Instance};
+use mars_client::tx::{Progress, Signer, TxOptions};
+use mars_client::{Any, Error, Result};
 use mars_types::governance::MAX_DESCRIPTION;
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::coins::TokenCoin;
 use super::placeholder::{self, Placeholder};
-use crate::chain::Included;
-use crate::network::amount::Amount;
-use crate::network::{Asset, Contract, Network};
-use crate::proposal::{Action, Proposal};
-use crate::tx::message::{self, Instance};
-use crate::tx::{Progress, Signer, TxOptions};
-use crate::{Error, Result};
 
 /// Maximum size of the codes in a transaction. A simulation sends them as hexadecimal, and by default CometBFT
 /// refuses requests above 1,000,000 bytes.

@@ -1,15 +1,15 @@
 //! Plans the launch: genesis, the sale, and rewards for liquidity and trades.
 
 use cosmwasm_std::Uint128;
+use mars_client::Result;
 use mars_types::raise::Status;
 use mars_types::{RefusalCode, Simulation, genesis, incentives, swap, treasury};
 use serde::Deserialize;
 use serde_json::json;
 
 use super::{Pools, SetupPlanner, id_of};
-use crate::Result;
-use crate::deploy::changes::Authority;
-use crate::deploy::file::{Deployment, PoolSpec, RewardsSpec};
+use crate::deployment::changes::Authority;
+use crate::deployment::file::{Deployment, PoolSpec, RewardsSpec};
 
 const GENESIS: &str = "genesis";
 const SALE: &str = "sale";

@@ -4,6 +4,14 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use cosmwasm_std::Uint128;
+use mars_client::chain::Chain;
+use mars_client::interchain::hyperlane;
+use mars_client::network::amount::Amount;
+use mars_client::network::{self, Asset, Network};
+use mars_client::proposal::backing_settings::Backing;
+use mars_client::protocol::older::MIGRATED_TOGETHER;
+use mars_client::protocol::{guardian, older};
+use mars_client::{Error, Mars, Result};
 use mars_types::Contract;
 use serde_json::Value;
 
@@ -18,14 +26,6 @@ use super::{
     Accounts, CompiledCode, check, placeholder, requirements, safety, substitute, substitute_all,
     usable_codes,
 };
-use crate::chain::Chain;
-use crate::interchain::hyperlane;
-use crate::network::amount::Amount;
-use crate::network::{self, Asset, Network};
-use crate::proposal::backing_settings::Backing;
-use crate::protocol::older::MIGRATED_TOGETHER;
-use crate::protocol::{guardian, older};
-use crate::{Error, Mars, Result};
 
 const ATTEMPTS: usize = 3;
 
@@ -448,7 +448,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::deploy::plan::Step;
+    use crate::deployment::plan::Step;
 
     /// The subjects of the next proposal, if the DAO has registered all contracts but Hyperlane's.
     fn next(changes: &[(&str, &str)]) -> Vec<String> {

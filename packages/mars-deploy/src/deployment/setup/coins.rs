@@ -1,18 +1,18 @@
 //! Plans the opening of the coins, and the MarsDAO's bond.
 
-use cosmrs::proto::cosmos::base::v1beta1::Coin;
+use mars_client::Result;
+use mars_client::network::Asset;
+use mars_client::network::amount::Amount;
+use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::tx::message;
 use mars_types::delegator::{self, BOND, HoldingsResponse};
 use mars_types::token;
 
 use super::SetupPlanner;
-use crate::Result;
-use crate::deploy::changes::Authority;
-use crate::deploy::coins::{Opening, TokenCoin};
-use crate::deploy::file::BondSpec;
-use crate::deploy::{bond, unless_unsupported};
-use crate::network::Asset;
-use crate::network::amount::Amount;
-use crate::tx::message;
+use crate::deployment::changes::Authority;
+use crate::deployment::coins::{Opening, TokenCoin};
+use crate::deployment::file::BondSpec;
+use crate::deployment::{bond, unless_unsupported};
 
 const XMS: &str = "xms";
 

@@ -1,14 +1,14 @@
 //! Plans the loans' collateral and loss reserve, and membership boosts.
 
 use cosmwasm_std::Uint128;
+use mars_client::network::amount::Amount;
+use mars_client::{Error, Result};
 use mars_types::fixed_income::{self, CollateralResponse, ReserveResponse};
 use mars_types::{AssetUnchecked, membership, staking};
 use serde_json::Value;
 
 use super::SetupPlanner;
-use crate::deploy::file::CollateralSpec;
-use crate::network::amount::Amount;
-use crate::{Error, Result};
+use crate::deployment::file::CollateralSpec;
 
 const MEMBERSHIP: &str = "membership";
 const FIXED_INCOME: &str = "fixed-income";

@@ -16,7 +16,7 @@ pub fn local() -> Deployment {
 }
 
 /// A file that extends the shipped one called `name` with `text`.
-pub fn extended(name: &str, text: &str) -> crate::Result<Deployment> {
+pub fn extended(name: &str, text: &str) -> mars_client::Result<Deployment> {
     let file = tempfile::NamedTempFile::new().unwrap();
     fs::write(&file, format!("extends = {:?}\n{text}", path(name))).unwrap();
     Deployment::load(file.path())

@@ -2,13 +2,12 @@
 //! in. Two stand for numbers that are only known when a contract is created: `"${code lp}"` for the id of a code,
 //! `"${in 10m}"` for a time after the latest block.
 
+use mars_client::io::moment::{Moment, MomentError};
+use mars_client::io::substitution::map_strings;
+use mars_client::network::Asset;
+use mars_client::network::amount::find_asset;
+use mars_client::{Error, Result};
 use serde_json::Value;
-
-use crate::io::moment::{Moment, MomentError};
-use crate::io::substitution::map_strings;
-use crate::network::Asset;
-use crate::network::amount::find_asset;
-use crate::{Error, Result};
 
 const CODE: &str = "code ";
 const TIME: &str = "in ";

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use cosmrs::proto::cosmos::staking::v1beta1 as staking;
 use cosmwasm_std::Uint128;
+use mars_client::chain::Chain;
+use mars_client::proto::cosmos::staking::v1beta1 as staking;
+use mars_client::{Error, Result};
 use mars_types::Contract;
 use mars_types::delegator::{BOND, MAX_VALIDATORS};
 use serde_json::json;
 
 use super::file::{ContractSpec, Deployment};
-use crate::chain::Chain;
-use crate::{Error, Result};
 
 /// Validators sign with the DAO's stake, so a few of them must not be able to rule the chain with it.
 pub(super) const MIN_VALIDATORS: usize = 10;

@@ -1,14 +1,14 @@
 //! Keeps test settings off production networks.
 
+use mars_client::network::amount::{Amount, find_asset};
+use mars_client::network::{Asset, Network};
+use mars_client::proposal::backing_settings::Backing;
+use mars_client::{Error, Result};
 use mars_types::treasury::Level;
 use serde_json::Value;
 
 use super::file::{ContractSpec, Deployment};
 use super::placeholder;
-use crate::network::amount::{Amount, find_asset};
-use crate::network::{Asset, Network};
-use crate::proposal::backing_settings::Backing;
-use crate::{Error, Result};
 
 /// With the oracle's minimum of three reports, five feeders keep a price when two fail or lie.
 pub const MIN_FEEDERS: usize = 5;
@@ -129,7 +129,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::deploy::shipped;
+    use crate::deployment::shipped;
 
     fn network(chain_id: &str, kind: Option<&str>, keyring: Option<&str>) -> Network {
         serde_json::from_value(json!({"chain_id": chain_id, "bech32_prefix": "mars", "network_type": kind,

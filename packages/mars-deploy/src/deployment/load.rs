@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use mars_client::interchain::erc20;
+use mars_client::io::{document, text};
+use mars_client::{Error, Result};
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use super::file::Deployment;
 use super::{bond, params, placeholder, substitute, substitute_all};
-use crate::interchain::erc20;
-use crate::io::{document, text};
-use crate::{Error, Result};
 
 const WHAT: &str = "deployment file";
 /// Limits the `extends` chain, which also catches cycles.
@@ -162,7 +162,7 @@ impl Edits {
             if deployment.has_contract(name) {
                 return Err(Error::Config(format!("{name:?} is both an account and a contract")));
             }
-            if address.parse::<cosmrs::AccountId>().is_err() {
+            if address.parse::<mars_client::AccountId>().is_err() {
                 return Err(Error::Config(format!("accounts.{name} is {address:?}, not an address")));
             }
         }
@@ -187,7 +187,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::deploy::shipped;
+    use crate::deployment::shipped;
 
     #[test]
     fn a_file_extends_another() {

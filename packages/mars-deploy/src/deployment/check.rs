@@ -1,7 +1,8 @@
 //! Checks new contracts before anything is sent.
 
-use cosmrs::AccountId;
 use cosmwasm_schema::schemars::JsonSchema;
+use mars_client::protocol::decode;
+use mars_client::{AccountId, Error, Result};
 use mars_types::{
     InvalidInput, airdrop, bridge, collector, delegator, fixed_income, gateway, genesis, governance,
     hyperlane, incentives, membership, oracle, payments, sale, staking, swap, token, treasury, vesting,
@@ -11,8 +12,6 @@ use serde_json::Value;
 
 use super::file::ContractSpec;
 use super::placeholder;
-use crate::protocol::decode;
-use crate::{Error, Result};
 
 /// Checks the instantiate message of a contract of the protocol, which is identified by its wasm file. Other
 /// contracts are not checked.

@@ -30,18 +30,18 @@ mod safety;
 mod setup;
 #[cfg(test)]
 mod shipped;
+#[cfg(test)]
+mod stored;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use cosmrs::AccountId;
-use cosmrs::proto::cosmwasm::wasm::v1::{AccessConfig, AccessType, CodeInfoResponse};
+use mars_client::io::substitution::{substitute, substitute_all};
+use mars_client::proto::cosmwasm::wasm::v1::{AccessConfig, AccessType, CodeInfoResponse};
+use mars_client::tx::wasm;
+use mars_client::{AccountId, Error, Kind, Mars, Result};
 use sha2::{Digest, Sha256};
-
-use crate::io::substitution::{substitute, substitute_all};
-use crate::tx::wasm;
-use crate::{Error, Kind, Mars, Result};
 
 pub use file::{
     AssetSpec, BondSpec, CodeSpec, ContractSpec, Deployment, FarmSpec, PoolSpec, PositionSpec,

@@ -1,10 +1,10 @@
 //! Completes the parameters in a deployment file, which needs to name only those that it changes.
 
+use mars_client::{Error, Result};
 use mars_types::{Contract, collector, fixed_income, governance, incentives, staking, swap, treasury};
 use serde_json::{Value, json};
 
 use super::file::ContractSpec;
-use crate::{Error, Result};
 
 /// The field of an instantiate message that holds the parameters.
 pub(super) const FIELD: &str = "params";
@@ -55,7 +55,7 @@ mod tests {
     use mars_types::Bps;
 
     use super::*;
-    use crate::deploy::shipped;
+    use crate::deployment::shipped;
 
     /// The parameters of `contract` in a file that extends the local one with `text`.
     fn params(contract: &str, text: &str) -> Value {

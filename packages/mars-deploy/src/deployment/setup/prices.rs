@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use mars_client::{Error, Result};
 use mars_types::oracle::{self, PoolRules, SourceUnchecked};
 use mars_types::{AssetUnchecked, Bps};
 
 use super::{Pools, Resolve, SetupPlanner, id_of};
-use crate::deploy::changes::Authority;
-use crate::deploy::file::SourceSpec;
-use crate::{Error, Result};
+use crate::deployment::changes::Authority;
+use crate::deployment::file::SourceSpec;
 
 /// Maximum gap between sources that guard each other. If the owner has chosen another, that one stays.
 const GUARD_BOUND: Bps = Bps(500);

@@ -1,13 +1,13 @@
 //! Tells the gateway through which contract its orders pay invoices.
 
+use mars_client::Result;
+use mars_client::protocol::older;
 use mars_types::gateway::{ExecuteMsg, PaymentsResponse};
 use serde_json::Value;
 
 use super::{Resolve, SetupPlanner};
-use crate::Result;
-use crate::deploy::file::Deployment;
-use crate::deploy::substitute;
-use crate::protocol::older;
+use crate::deployment::file::Deployment;
+use crate::deployment::substitute;
 
 const GATEWAY: &str = "gateway";
 const PAYMENTS: &str = "payments";

@@ -3,13 +3,12 @@
 use std::path::PathBuf;
 
 use cosmwasm_std::{Decimal, Uint128};
+use mars_client::io::decimal;
 use mars_types::Contract;
 use mars_types::oracle::FeederRules;
 use mars_types::treasury::{Level, PositionKind};
 use serde::Deserialize;
 use serde_json::{Map, Value};
-
-use crate::io::decimal;
 
 /// A deployment file.
 #[derive(Debug, Clone, Deserialize)]
@@ -217,7 +216,7 @@ pub struct SourceSpec {
     /// Feeder accounts.
     pub feeders: Option<Vec<String>>,
     /// Rules for the feeders, by default those of the oracle.
-    #[serde(default, deserialize_with = "crate::protocol::decode::strictly")]
+    #[serde(default, deserialize_with = "mars_client::protocol::decode::strictly")]
     pub rules: Option<FeederRules>,
     /// Pools in this file whose average prices are used.
     pub pools: Option<Vec<String>>,

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use cosmrs::Any;
+use mars_client::chain::Chain;
+use mars_client::{Any, Kind, Result};
 use serde_json::{Value, json};
 
 use super::plan::{Call, SetupStep, Step};
-use crate::chain::Chain;
-use crate::{Kind, Result};
 
 /// Who can change something in a contract.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,15 +1,15 @@
 //! Finds out whether the bank coins that a file names for USDM and XMS are open, or can be opened.
 
-use cosmrs::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
 use cosmwasm_std::Uint128;
+use mars_client::chain::Chain;
+use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
+use mars_client::protocol::older;
+use mars_client::{Error, Result};
 use mars_types::Contract;
 use mars_types::token::{MIN_COIN_SUPPLY, XMS_SUPPLY};
 
 use super::file::ContractSpec;
 use super::funds::units;
-use crate::chain::Chain;
-use crate::protocol::older;
-use crate::{Error, Result};
 
 /// The field of a token's instantiate message that names its coin.
 pub(super) const FIELD: &str = "coin";

@@ -1,16 +1,16 @@
 //! Funds the treasury's reserve of XMS, and limits what can leave it.
 
 use cosmwasm_std::{Decimal, Uint128};
+use mars_client::network::amount::{Amount, find_asset};
+use mars_client::protocol::older;
+use mars_client::{Error, Result};
 use mars_types::governance;
 use mars_types::treasury::{
     self, Cw20HookMsg, MAX_RESERVE_PER_DAY, MIN_RESERVE_PER_DAY, ReserveLimitsResponse,
 };
 
 use super::SetupPlanner;
-use crate::deploy::file::ReserveLimitsSpec;
-use crate::network::amount::{Amount, find_asset};
-use crate::protocol::older;
-use crate::{Error, Result};
+use crate::deployment::file::ReserveLimitsSpec;
 
 impl SetupPlanner<'_> {
     /// Tops the reserve up to `amount`, but does not replace XMS that it has paid out.

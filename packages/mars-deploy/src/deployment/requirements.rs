@@ -1,16 +1,17 @@
 //! Rejects a chain on which the contracts cannot work, before anything is spent.
 
-use cosmrs::AccountId;
-use cosmrs::proto::cosmos::base::tendermint::v1beta1::{GetNodeInfoRequest, GetNodeInfoResponse, Module};
-use cosmrs::proto::cosmwasm::wasm::v1::{
+use mars_client::chain::Chain;
+use mars_client::proto::cosmos::base::tendermint::v1beta1::{
+    GetNodeInfoRequest, GetNodeInfoResponse, Module,
+};
+use mars_client::proto::cosmwasm::wasm::v1::{
     AccessType, QueryBuildAddressRequest, QueryBuildAddressResponse, QueryParamsRequest, QueryParamsResponse,
 };
+use mars_client::{AccountId, Error, Result};
 use mars_types::Contract;
 
 use super::file::ContractSpec;
 use super::unless_unsupported;
-use crate::chain::Chain;
-use crate::{Error, Result};
 
 /// The length of the addresses that deployments, the swap contract and the gateway predict.
 const ADDRESS_BYTES: usize = 32;
@@ -120,7 +121,7 @@ fn check_address(address: &str) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::deploy::shipped;
+    use crate::deployment::shipped;
 
     #[test]
     fn the_version_is_that_of_the_newest_wasmvm() {

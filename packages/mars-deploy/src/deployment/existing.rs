@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use cosmrs::proto::cosmwasm::wasm::v1::ContractInfo;
+use mars_client::chain::Chain;
+use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
+use mars_client::{Error, Kind, Mars, Result};
 
 use super::file::ContractSpec;
 use super::unless_unsupported;
-use crate::chain::Chain;
-use crate::{Error, Kind, Mars, Result};
 
 /// A contract on the chain.
 #[derive(Debug, Clone)]

@@ -10,10 +10,15 @@ mod reserve;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cosmrs::proto::cosmos::base::v1beta1::Coin;
 use cosmwasm_std::{Uint128, to_json_binary};
 use cw_ownable::Action;
 use cw20::Cw20ExecuteMsg;
+use mars_client::chain::Chain;
+use mars_client::network::Asset;
+use mars_client::network::amount::{Amount, find_asset};
+use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::tx::message;
+use mars_client::{Error, Result};
 use mars_types::governance::Member;
 use mars_types::treasury::{self, Cw20HookMsg};
 use mars_types::{AssetUnchecked, governance, staking};
@@ -24,11 +29,6 @@ use super::changes::{Authority, Changes, Owners};
 use super::coins::TokenCoin;
 use super::file::{AssetSpec, Deployment};
 use super::plan::Call;
-use crate::chain::Chain;
-use crate::network::Asset;
-use crate::network::amount::{Amount, find_asset};
-use crate::tx::message;
-use crate::{Error, Result};
 
 /// The deployment's messages need no deadline, because they are in one transaction.
 const NO_DEADLINE: u64 = u64::MAX;

@@ -1,10 +1,10 @@
 //! Writes the result of a deployment into the network file.
 
+use mars_client::network::{Contract, Network};
+use mars_client::{Error, Result};
 use serde_json::{Map, Value, json};
 
 use super::plan::Plan;
-use crate::network::{Contract, Network};
-use crate::{Error, Result};
 
 /// Fields under `mars`: contracts that a later deployment replaced, open coins by token, and codes by name.
 const FORMER_CONTRACTS: &str = "former_contracts";

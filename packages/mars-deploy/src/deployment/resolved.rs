@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use mars_client::chain::Chain;
+use mars_client::protocol::older;
+use mars_client::{Kind, Result};
 use mars_types::Contract;
 use serde_json::{Value, json};
 
@@ -10,9 +13,6 @@ use super::existing::Existing;
 use super::file::ContractSpec;
 use super::plan::Call;
 use super::{coins, difference};
-use crate::chain::Chain;
-use crate::protocol::older;
-use crate::{Kind, Result};
 
 /// A contract of the file, with names replaced by addresses.
 pub(super) struct ResolvedContract<'a> {

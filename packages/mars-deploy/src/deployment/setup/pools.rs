@@ -3,16 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::Uint128;
+use mars_client::network::Asset;
+use mars_client::network::amount::{Amount, decimal_text, find_asset};
+use mars_client::protocol::swap::Deposit;
+use mars_client::protocol::{list, pools};
+use mars_client::{Error, Result};
 use mars_types::{AssetAmount, AssetUnchecked, collector, governance, swap, treasury};
 
 use super::{NO_DEADLINE, Pools, SetupPlanner, decimals_u8, id_of};
-use crate::deploy::changes::Authority;
-use crate::deploy::file::{PoolSpec, PositionSpec, RouteSpec};
-use crate::network::Asset;
-use crate::network::amount::{Amount, decimal_text, find_asset};
-use crate::protocol::swap::Deposit;
-use crate::protocol::{list, pools};
-use crate::{Error, Result};
+use crate::deployment::changes::Authority;
+use crate::deployment::file::{PoolSpec, PositionSpec, RouteSpec};
 
 const MICRO_USD: Uint128 = Uint128::new(1_000_000);
 
