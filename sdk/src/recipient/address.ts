@@ -10,9 +10,14 @@ const MODULES: Record<string, string> = {
   bonded_tokens_pool: "4fea76427b8345861e80a3540a8a9d936fd39391",
   distribution: "93354845030274cd4bf1686abd60ab28ec52e1a7",
   fee_collector: "f1829676db577682e944fc3493d451b67ff3e29f",
+  interchainaccounts: "67d77474ca8e3a5812de323a28d7c6da6b3e4f29",
   mint: "dc6f17bbec824fff8f86587966b2047db6ab7367",
+  nft: "b8cb100b12807bd8a8267800477ee5ba4bd387e8",
   not_bonded_tokens_pool: "5911b844d7bc224654fe0dcd16babd2d253f2fdf",
+  protocolpool: "0f07373477457de1bf2cb40eba76fec1d7760e10",
+  protocolpool_escrow: "896502eafc62cef7f5e308e7068072893726fddd",
   transfer: "27f576cafbb263ed44be8bd094f66114da268777",
+  wasm: "336154bf67f765f8f75d16a0accee61b5ee5f6a7",
 };
 
 const numberOf = (text: string, digits: string): bigint =>
