@@ -1,4 +1,5 @@
 import type { Asset } from "mars-sdk";
+import { type ComponentProps, Suspense } from "preact/compat";
 import { turned } from "../../actions/channels";
 import type { Exchange } from "../../actions/exchange";
 import { acrossChains } from "../../actions/gateway";
@@ -6,13 +7,20 @@ import { chainName } from "../../chain/name";
 import { located } from "../../chain/reach";
 import { t } from "../../i18n";
 import { isForeign } from "../../money/located";
-import { useApp } from "../../state/hooks";
+import { useAccount, useApp } from "../../state/hooks";
+import { lazy } from "../../ui/lazy";
 import { OnChain, useAddressOn } from "../account/other-chains";
 import { ExchangeForm } from "../forms/exchange";
 import { EscrowWarning } from "../treasury/escrows";
 import { useTreasuryWarning } from "../treasury/use-treasury-warning";
 import { Outbox } from "./outbox";
-import { Transfers } from "./transfers";
+
+const History = lazy(async () => ({ default: (await import("./transfers")).Transfers }));
+
+/** A visitor without an account has no transfers, and loads none of the code that follows them. */
+const Transfers = (props: ComponentProps<typeof History>) => (
+  <Suspense fallback={null}>{useAccount() && <History {...props} />}</Suspense>
+);
 
 type Props = {
   assets: Asset[];
