@@ -3,6 +3,7 @@ import { balance } from "./balance.js";
 import { payCall, stakeCall, unstakeCall, voteCall } from "./calls.js";
 import { type InvoiceDetails, invoiceDetails } from "./checkout/details.js";
 import { quotePayment } from "./checkout/payment.js";
+import { checkPayout } from "./checkout/payout.js";
 import { feeReserve, gasPrices } from "./fees.js";
 import { parseLink } from "./invoice.js";
 import type { Calls, Message } from "./message.js";
@@ -261,7 +262,8 @@ export class Mars {
 
   /**
    * Pays the invoice in a payment link: with USDM, or with the asset whose symbol is `with`, by the cheaper of a mint
-   * and a swap. `gets` has a mint's change. Throws `CheckoutError` if the link's details were tampered with.
+   * and a swap. `gets` has a mint's change. Throws `CheckoutError` if the link's details were tampered with, and
+   * without `gift`, `UnsafeRecipient` if the shop's payout address would lose the payment.
    *
    * The link decides how much is paid, and to whom. `maxLoss` limits only the loss on the conversion, so check
    * `maxPaid` too.
@@ -276,7 +278,10 @@ export class Mars {
    * await me.send(quote);
    * ```
    */
-  async payInvoice(link: string, options: QuoteOptions & { with?: string } = {}): Promise<Quote> {
+  async payInvoice(
+    link: string,
+    options: QuoteOptions & GiftOptions & { with?: string } = {},
+  ): Promise<Quote> {
     const { network } = this;
     const limits = { ...options, maxLoss: maxLossOf(options) };
     const signed = parseLink(link);
@@ -284,6 +289,7 @@ export class Mars {
       throw new RangeError(`This is not a payment link for this deployment on ${network.file.chain_id}.`);
     }
     const details = await invoiceDetails(this, network, signed);
+    await checkPayout(this, network, signed, options);
     const asset = network.asset(options.with ?? "USDM");
     if (asset !== network.asset("USDM")) {
       const { change, ...quote } = await quotePayment(this, network, signed, asset, limits);

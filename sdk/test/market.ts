@@ -17,6 +17,8 @@ const USUAL = {
   /** The part of a redemption that is paid at once. */
   paidNow: 10_000n,
   canMint: true,
+  /** Where every shop's payments go. */
+  payout: "mars1cafe",
   /** The names of the queries that the node does not answer. */
   broken: [] as string[],
   /** And of those that fail in their contract. */
@@ -27,7 +29,7 @@ export type State = Partial<typeof USUAL>;
 type Fields = { amount: string; amount_out: string; usdm: string; asset: AssetId };
 
 function answersOf(state: State): Record<string, (fields: Fields) => unknown> {
-  const { treasury, pool, coverage, xms, paidNow, canMint } = { ...USUAL, ...state };
+  const { treasury, pool, coverage, xms, paidNow, canMint, payout } = { ...USUAL, ...state };
   const times = (amount: string, rate: bigint) => `${(BigInt(amount) * rate) / 10_000n}`;
   const cost = (amount: string, rate: bigint) => `${(BigInt(amount) * 10_000n + rate - 1n) / rate}`;
   const minted = (amount: string, usdm: string) =>
@@ -47,6 +49,7 @@ function answersOf(state: State): Record<string, (fields: Fields) => unknown> {
       pools: [{ pool: 1, kind: { constant_product: {} }, fee: { total: 0 }, assets, reserves }],
     }),
     pauses: () => ({ pauses: [] }),
+    merchant: () => ({ details: { payout } }),
     simulate_pay: () => ({ receipt: {} }),
     simulate_mint: ({ amount }) => minted(amount, times(amount, treasury)),
     required_for_mint: ({ usdm }) => ({ simulation: minted(cost(usdm, treasury), usdm) }),

@@ -1,6 +1,6 @@
 import "../ui/look/payments.css";
 
-import { allPauses, lossAt, parseLink } from "mars-sdk";
+import { allPauses, parseLink } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { useEffect } from "preact/compat";
 import { readTillCode } from "../actions/codes";
@@ -11,7 +11,7 @@ import { Answer } from "../features/figures/answer";
 import { Charge } from "../features/payments/charge";
 import { HiddenInvoice } from "../features/payments/hidden-invoice";
 import { MerchantPayments } from "../features/payments/merchant-payments";
-import { ShopWarnings } from "../features/payments/shop";
+import { ShopWarnings, usePayoutCheck } from "../features/payments/shop";
 import { type Asked, TillInvoice } from "../features/payments/till-invoice";
 import { storeTill, TillSetup, usePublicKey, useStoredTill } from "../features/payments/till-setup";
 import { AddLinkedTill, Tills } from "../features/payments/tills";
@@ -44,6 +44,7 @@ export default function Page() {
 function Open({ till }: { till: Till }) {
   const { network } = useApp();
   const merchant = useAnswer(network.query("payments", { merchant: { merchant: till.merchant } }));
+  const payout = usePayoutCheck(merchant.value);
   const isOwn = ({ link }: Asked) => parseLink(link)?.invoice.merchant === till.merchant;
   const [asked, ask] = useStored<Asked>(tabStore, "invoice", isOwn);
   // Includes the invoice on screen, because its tab may be closed before it is paid.
@@ -123,7 +124,7 @@ function Open({ till }: { till: Till }) {
                 }}
               />
             ) : asked === undefined ? (
-              !lossAt(network, shop.details.payout) && (
+              payout.passes && (
                 <Charge name={shop.details.name} till={till} ask={replace} disabled={closed !== undefined} />
               )
             ) : (

@@ -7,6 +7,7 @@ import type { SignedInvoice } from "../invoice.js";
 import { type Message, pay as payContract } from "../message.js";
 import type { Asset, Network } from "../network.js";
 import type { Querier } from "../node.js";
+import type { GiftOptions } from "../recipient/loss.js";
 import { type Refusal, Refused, receiptOf } from "../refusal.js";
 import { accept, maxLossOf } from "../trade/accept.js";
 import { type Appraisal, appraiseAlone, readMarket } from "../trade/appraise.js";
@@ -24,6 +25,7 @@ import {
   type Way,
 } from "../trade/ways.js";
 import { type InvoiceDetails, invoiceDetails } from "./details.js";
+import { checkPayout } from "./payout.js";
 
 type Options = Pick<TradeRequest, "tolerance" | "maxLoss">;
 
@@ -154,7 +156,7 @@ export async function paymentWays(
 
 /**
  * Pays with an asset other than USDM in one transaction: by minting, unless a swap costs less. It does not check the
- * invoice or its details. Throws `Refused`, `NoRoute`, or `PoorPrice` beyond the limit.
+ * invoice, its details or the shop's payout address. Throws `Refused`, `NoRoute`, or `PoorPrice` beyond the limit.
  */
 export async function quotePayment(
   chain: Querier,
@@ -174,6 +176,7 @@ async function checkInvoice(
   network: Network,
   signed: SignedInvoice,
   pay: Asset,
+  options: GiftOptions,
 ): Promise<InvoiceDetails> {
   const { chainId, contract, invoice, signature } = signed;
   assertCoin(pay);
@@ -186,6 +189,7 @@ async function checkInvoice(
   const usdm = network.asset("USDM");
   const simulate_pay = { invoice, signature, asset: usdm.id, amount: invoice.usdm, route: [] };
   receiptOf(await chain.query(network.query("payments", { simulate_pay })));
+  await checkPayout(chain, network, signed, options);
   return invoiceDetails(chain, network, signed);
 }
 
@@ -195,10 +199,10 @@ export async function gatewayPaymentWays(
   network: Network,
   signed: SignedInvoice,
   pay: Asset,
-  options: Pick<Options, "tolerance"> = {},
+  options: Pick<Options, "tolerance"> & GiftOptions = {},
 ): Promise<Ways<GatewayPurchase>> {
   const { invoice, signature } = signed;
-  const details = await checkInvoice(chain, network, signed, pay);
+  const details = await checkInvoice(chain, network, signed, pay, options);
   // The treasury and the pools list XMS as a token, so the gateway cannot spend its coin.
   if ("cw20" in pay.id) throw new RangeError(`The gateway cannot mint with ${pay.symbol}, or swap it.`);
   const unavailable: Unavailable[] = [];
@@ -229,8 +233,8 @@ export async function gatewayPaymentWays(
 
 /**
  * What to send to the gateway to pay an invoice: USDM, which has no `way`, or a coin that mints or buys it. Throws
- * `Refused` if the payment would fail now, `PoorPrice` beyond the limit, and `CheckoutError` if the link's details
- * were tampered with.
+ * `Refused` if the payment would fail now, `PoorPrice` beyond the limit, `CheckoutError` if the link's details
+ * were tampered with, and without `gift`, `UnsafeRecipient` if the shop's payout address would lose the payment.
  *
  * `pays` is the amount to transfer, `change` goes to the order's owner, and `details` are verified.
  *
@@ -252,15 +256,15 @@ export async function quoteGatewayPayment(
   network: Network,
   signed: SignedInvoice,
   pay: Asset,
-  options: Options = {},
+  options: Options & GiftOptions = {},
 ): Promise<GatewayPayment & Appraisal & { way?: Way }> {
   const [maxLoss, tolerance] = [maxLossOf(options), toleranceOf(options)];
   if (pay.key !== network.asset("USDM").key) {
-    const ways = await gatewayPaymentWays(chain, network, signed, pay, { tolerance });
+    const ways = await gatewayPaymentWays(chain, network, signed, pay, { ...options, tolerance });
     return accept(ways, { purpose: "payment", maxLoss }) ?? unpayable(network, pay, ways);
   }
   const { invoice, signature } = signed;
-  const details = await checkInvoice(chain, network, signed, pay);
+  const details = await checkInvoice(chain, network, signed, pay, options);
   return {
     action: { pay: { invoice, signature } },
     details,

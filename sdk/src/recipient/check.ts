@@ -2,7 +2,7 @@
 
 import type { Message } from "../message.js";
 import type { Network } from "../network.js";
-import { type GiftOptions, lossAt, UnsafeRecipient } from "./loss.js";
+import { assertNoLoss, type GiftOptions } from "./loss.js";
 import { type Recipient, recipientsOf } from "./walk.js";
 
 /** The recipients of the messages that are no gifts. Throws for one that is known to lose funds without asking a node. */
@@ -14,10 +14,7 @@ export function checkRecipients(
   return messages.flatMap((message) => {
     if (message.gift) return [];
     const { recipients, unread } = recipientsOf(network, sender, message);
-    for (const { address, role } of recipients) {
-      const loss = lossAt(network, address, role);
-      if (loss) throw new UnsafeRecipient(address, loss);
-    }
+    for (const { address, role } of recipients) assertNoLoss(network, address, role);
     if (unread)
       throw new RangeError(
         `A message is ${unread}, so its recipients cannot be checked. The option gift accepts that.`,

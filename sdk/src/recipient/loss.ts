@@ -62,7 +62,7 @@ function describe(loss: Loss): string {
   }
 }
 
-/** A message names a recipient that would lose what it receives. Nothing was signed. */
+/** A recipient would lose what it receives. Nothing was signed. */
 export class UnsafeRecipient extends RangeError {
   override name = "UnsafeRecipient";
   readonly address: string;
@@ -73,4 +73,10 @@ export class UnsafeRecipient extends RangeError {
     this.address = address;
     this.loss = loss;
   }
+}
+
+/** Throws what `lossAt` finds. */
+export function assertNoLoss(network: Network | undefined, address: string, role: RecipientRole): void {
+  const loss = lossAt(network, address, role);
+  if (loss) throw new UnsafeRecipient(address, loss);
 }

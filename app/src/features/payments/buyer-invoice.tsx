@@ -1,4 +1,4 @@
-import { gatewayFeatures, type LocalPrice, lossAt, type SignedInvoice } from "mars-sdk";
+import { gatewayFeatures, type LocalPrice, type SignedInvoice } from "mars-sdk";
 import type { PaymentResponse } from "mars-sdk/schema/payments";
 import { useCallback, useState } from "preact/compat";
 import { Link } from "wouter-preact";
@@ -20,7 +20,7 @@ import { DetailList, useDetails } from "./invoice-details";
 import { payInUsdm } from "./local-payment";
 import { PriceTag } from "./price-tag";
 import { useStorePurchase } from "./purchases";
-import { ShopName, ShopWarnings } from "./shop";
+import { ShopName, ShopWarnings, usePayoutCheck } from "./shop";
 import { useSettlement } from "./use-settlement";
 
 /** An invoice as its buyer sees it, from the price to the receipt. */
@@ -33,6 +33,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
   const byChannel = new Map(foreign.map((asset) => [asset.channel.here.channel, asset]));
   const { merchant, id, expiry } = signed.invoice;
   const seller = useAnswer(network.query("payments", { merchant: { merchant } }));
+  const payout = usePayoutCheck(seller.value);
   const invoice = useSettlement(signed);
   const verified = useDetails(signed, seller.value?.details.keys);
   const terms = together(seller, invoice, verified);
@@ -118,7 +119,7 @@ export function BuyerInvoice({ signed }: { signed: SignedInvoice }) {
             {receipt && <Payer payment={receipt} />}
             {shown && <DetailList of={shown} />}
             {isOpen && shown?.price && <RateNote price={shown.price} usdm={signed.invoice.usdm} />}
-            {isOpen && details && !lossAt(network, shop.details.payout) && (
+            {isOpen && details && payout.passes && (
               <Checkout signed={signed} shop={shop} details={details} foreign={foreign} inFlight={inFlight} />
             )}
             {payment && step?.stage === "done" ? (

@@ -1,9 +1,9 @@
-import { lossAt } from "mars-sdk";
 import type { MerchantResponse } from "mars-sdk/schema/payments";
 import { lossWarning } from "../../actions/loss";
 import { nameWarning } from "../../actions/shop-name";
 import { rich, t } from "../../i18n";
 import { useApp } from "../../state/hooks";
+import { useLoss } from "../../state/use-loss";
 
 type Props = { shop: MerchantResponse };
 
@@ -15,10 +15,17 @@ export const ShopName = ({ shop }: Props) =>
     merchant: shop.merchant,
   });
 
+/** Whether the shop would lose a payment. Shops use contract wallets, so an unknown contract passes. */
+export function usePayoutCheck(shop: MerchantResponse | undefined) {
+  const { loss, state } = useLoss(useApp(), shop?.details.payout ?? "", "payee");
+  const certain = loss?.kind === "unknown" ? undefined : loss;
+  return { loss: certain, state, passes: state === "known" && !certain };
+}
+
 /** What is suspect about the name or the payout address. */
-export function ShopWarnings({ shop: { details } }: Props) {
-  const name = nameWarning(details.name);
-  const loss = lossAt(useApp().network, details.payout);
+export function ShopWarnings({ shop }: Props) {
+  const name = nameWarning(shop.details.name);
+  const { loss, state } = usePayoutCheck(shop);
   return (
     <>
       {name && (
@@ -31,6 +38,7 @@ export function ShopWarnings({ shop: { details } }: Props) {
           <b>{t("The shop must change its payout address.")}</b> {lossWarning(loss)}
         </p>
       )}
+      {state === "failed" && <p className="note bad">{t("The node cannot be reached.")}</p>}
     </>
   );
 }
