@@ -1,4 +1,4 @@
-//! Typed async client of a Cosmos chain: keys, signing, queries, and deployment of the protocol.
+//! Typed async client of the Mars protocol: keys, signing, queries and actions.
 //!
 //! Nothing here prints or prompts. Every function returns a typed result, and [`Error::kind`] classifies
 //! errors for exit codes of a command line and messages of an app.
@@ -7,8 +7,9 @@
 //! |---|---|
 //! | Input and files | [`io`], [`table`], [`network`], [`keyring`] |
 //! | A Cosmos chain | [`chain`] queries it, [`tx`] signs and sends, and [`interchain`] reaches other chains |
-//! | The protocol's state | [`Mars`] is the handle, [`protocol`] has a module for each contract, and [`coins`] for the two forms of USDM and XMS |
-//! | What users do | [`trade`], [`checkout`], [`statement`], [`proposal`] |
+//! | The protocol | [`Mars`] is the handle, and [`protocol`] has each contract's queries and actions |
+//! | What all actions share | [`plan`], [`trade`] for prices, [`recipient`] with [`meaning`], and [`coins`] |
+//! | Invoices, books and proposals | [`checkout`], [`statement`], [`proposal`] |
 
 pub mod chain;
 pub mod checkout;
@@ -20,6 +21,8 @@ pub mod io;
 pub mod keyring;
 mod mars;
 pub mod meaning;
+#[cfg(test)]
+mod mock;
 pub mod network;
 pub mod plan;
 pub mod proposal;

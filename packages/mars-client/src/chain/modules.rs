@@ -8,7 +8,20 @@ pub const BONDED: &str = "bonded_tokens_pool";
 pub const UNBONDING: &str = "not_bonded_tokens_pool";
 pub const DISTRIBUTION: &str = "distribution";
 pub const GOV: &str = "gov";
-pub const ALL: [&str; 7] = [FEE_COLLECTOR, BONDED, UNBONDING, DISTRIBUTION, GOV, "mint", "transfer"];
+pub const ALL: [&str; 12] = [
+    FEE_COLLECTOR,
+    BONDED,
+    UNBONDING,
+    DISTRIBUTION,
+    GOV,
+    "mint",
+    "transfer",
+    "wasm",
+    "nft",
+    "protocolpool",
+    "protocolpool_escrow",
+    "interchainaccounts",
+];
 
 pub fn address(prefix: &str, module: &str) -> Option<String> {
     Some(AccountId::new(prefix, Sha256::digest(module).get(..20)?).ok()?.to_string())

@@ -5,7 +5,7 @@ use cosmrs::proto::cosmos::bank::v1beta1::MsgSend;
 use cosmrs::proto::cosmwasm::wasm::v1::{
     MsgExecuteContract, MsgInstantiateContract, MsgInstantiateContract2, MsgUpdateAdmin,
 };
-use cosmwasm_std::{BankMsg, Binary, CosmosMsg, HexBinary, WasmMsg};
+use cosmwasm_std::{BankMsg, Binary, CosmosMsg, WasmMsg};
 use mars_types::Contract;
 use prost::Message;
 use serde::Deserialize;
@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::Recipient;
 use crate::Any;
-use crate::interchain::hyperlane::address;
+
 use crate::interchain::ibc::{MSG_TRANSFER, MsgTransfer};
 use crate::meaning::{Meaning, Role};
 use crate::network::Network;
@@ -107,11 +107,11 @@ impl Walk<'_> {
             named.and_then(|(name, body)| Some((Meaning::of(contract, &format!("{prefix}{name}"))?, body)));
         // The bridge's hook has no name.
         if let Some((meaning, body)) = named.or_else(|| Some((Meaning::of(contract, "hook")?, &message))) {
-            self.fields(contract, &address, meaning, body);
+            self.fields(&address, meaning, body);
         }
     }
 
-    fn fields(&mut self, contract: Contract, address: &str, meaning: &Meaning, body: &Value) {
+    fn fields(&mut self, address: &str, meaning: &Meaning, body: &Value) {
         let target =
             meaning.values(body).find_map(|(role, value)| value.as_str().filter(|_| role == Role::Target));
         let is_accepted = |recipient: &str| {
@@ -123,9 +123,6 @@ impl Walk<'_> {
             meaning.values(body).filter(|(_, value)| !value.as_str().is_some_and(is_accepted)).collect();
         for (role, value) in values {
             match (role, value.as_str()) {
-                (Role::Remote, Some(bytes)) if contract == Contract::Hyperlane => {
-                    self.add(role, &address::show(&HexBinary::from_hex(bytes).unwrap_or_default()));
-                }
                 (Role::Payee | Role::Holder | Role::CoinHolder | Role::Remote, Some(text)) => {
                     self.add(role, text)
                 }

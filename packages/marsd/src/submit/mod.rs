@@ -176,8 +176,9 @@ async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
     // Mistakes in the flags are reported even without a node.
     flags.options(context)?;
     let fee_granter = flags.fee_granter(context)?;
-    let chain_id = flags.chain_id(context).await?;
     args.check_recipients(context, &draft.messages).await?;
+    let chain_id = flags.chain_id(context).await?;
+
     let (key, estimator) = (args.key(context)?, args.estimator(context, &chain_id)?);
     let Ready { messages, mut options } =
         flags.prepare(context, &estimator, args.granter(context)?.as_ref(), draft.messages).await?;

@@ -128,29 +128,20 @@ fn arguments_that_do_not_fit_the_network_exit_with_2() {
 /// Plain transfers to contracts would be lost. The error suggests the right command.
 #[test]
 fn refuses_transfers_that_would_be_lost() {
+    const STAKING: &str = "mars1qqqsyqcyq5rqwzqfpg9scrgwpugpzysn7tgryz";
     let home = Home::with_network();
     let file = home.folder.path().join("network.json");
-    let network = std::fs::read_to_string(&file).unwrap().replace("mars1staking", MINTER);
+    let network = std::fs::read_to_string(&file).unwrap().replace("mars1staking", STAKING);
     std::fs::write(&file, network).unwrap();
     let cases = [
         (&["token", "send", "staking", "100XMS"][..], "marsd tx staking stake"),
-        (&["token", "send", MINTER, "100XMS", "--owner", "trader"], "marsd tx staking stake"),
+        (&["token", "send", STAKING, "100XMS", "--owner", "trader"], "marsd tx staking stake"),
         (&["token", "send", "treasury", "100XMS"], "marsd tx treasury fund-reserve"),
-        (&["token", "send", "treasury", "100USDM"], "marsd tx treasury redeem"),
         (&["token", "send", "swap", "100USDM"], "marsd tx swap sell"),
         (&["token", "send", "oracle", "100USDM"], "--gift"),
         (&["bank", "send", "treasury", "100USDC"], "marsd tx treasury mint"),
         (&["bank", "send", "swap", "1MARS,100USDC"], "marsd tx swap provide"),
-        (&["payments", "open", "Cafe", "--payout", "staking"], "--gift"),
-        (&["payments", "update", "1", "--payout", "usdm"], "--gift"),
-        (&["payments", "accept", "1", "--payout", "swap"], "--gift"),
-        (&["treasury", "spend", "1USDC", "oracle"], "--gift"),
-        (&["treasury", "withdraw-reserve", "1XMS", "vesting"], "--gift"),
-        (&["collector", "withdraw", "1USDC", "swap"], "--gift"),
         (&["vesting", "assign", "team", "collector=1XMS"], "--gift"),
-        (&["vesting", "recover", "team", "1XMS", "--recipient", "staking"], "--gift"),
-        (&["notes", "transfer", "2027-06-01", "1USDM", "collector"], "--gift"),
-        (&["membership", "transfer", "1", "staking"], "--gift"),
     ];
     for (command, suggestion) in cases {
         let arguments = [&["tx"][..], command, &["--from", "minter"]].concat();

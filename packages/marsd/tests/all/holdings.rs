@@ -16,7 +16,7 @@ use crate::protocol::{Protocol, units};
 use crate::start::Running;
 use crate::{proxy, releases};
 
-const PRICES: &str = "USDC=1 BUSD=1 BTC=60000 XMS=0.25";
+pub const PRICES: &str = "USDC=1 BUSD=1 BTC=60000 XMS=0.25";
 pub const DATE: &str = "2075-06-19";
 
 /// `minter` provides 20,000 USDM, and `trader` borrows 5,000 against 0.2 BTC.

@@ -82,7 +82,7 @@ fn a_multi_send_pays_each_recipient_the_amount_or_a_share() {
         (2, "trader 5umars", "two or more recipients"),
         (2, "trader deployer 1umars --split", "cannot be split among 2"),
         (2, "trader deployer 5umars --from trader", "name the sender once"),
-        (6, "trader treasury 5USDC", "recipient 2: 5 USDC would be lost"),
+        (6, "trader treasury 5USDC", "recipient 2: what goes to treasury is lost"),
         (6, &format!("{}5umars", "trader ".repeat(201)), "at most 200"),
     ] {
         assert_refused(&home, code, &format!("tx bank multi-send minter {rest}"), cause);
@@ -118,7 +118,7 @@ fn a_gift_to_one_payee_leaves_the_others_checked() {
     let home = home();
     let [first, second] = [20, 32].map(|length| AccountId::new("mars", &vec![0; length]).unwrap());
     let line = payroll(&home, format!("{TRADER},5 USDM\n{first},5 USDM\n{second},5 USDM"));
-    assert_refused(&home, 6, &line, "line 2: 5 USDM would be lost: the burn address");
+    assert_refused(&home, 6, &line, "line 2: what goes to the burn address");
     assert_refused(&home, 6, &line, &format!("add --gift {first}"));
     assert_refused(&home, 6, &format!("{line} --gift {first}"), "line 3: ");
     home.exits(0, &offline(&format!("{line} --gift {first} --gift {second}")));

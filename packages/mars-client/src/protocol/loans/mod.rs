@@ -8,6 +8,8 @@ mod lend;
 mod liquidate;
 mod pool;
 mod positions;
+#[cfg(test)]
+mod tests;
 
 use mars_types::fixed_income::{
     AccountResponse, AuctionReceipt, ClaimReceipt, CollateralEntry, CollateralResponse, DateResponse,
