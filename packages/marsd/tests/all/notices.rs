@@ -3,9 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::bench::{TRADER, text};
-use crate::holdings::with_a_loan;
+use crate::bench::{Home, TRADER, text};
+use crate::holdings::PRICES;
 use crate::protocol::Protocol;
+use crate::start::Running;
 
 fn assert_warns(mars: &Protocol, line: &str, code: i32, words: &str) {
     for (flags, label) in [("", "warning: "), (" --quiet", "warning: "), (" --output json", r#"{"warning":"#)]
@@ -18,7 +19,11 @@ fn assert_warns(mars: &Protocol, line: &str, code: i32, words: &str) {
 
 #[test]
 fn warnings_and_skipped_parts_show_in_every_style() {
-    let (mars, chain) = with_a_loan();
+    let home = Home::deployed();
+    let (chain, mars) = (Running::with(&home, &["--step", "1s"]), Protocol { home });
+    mars.run("dev mine 2");
+    mars.feed(PRICES);
+    mars.run("tx treasury mint 100USDC --from minter");
     mars.run("tx payments open C\u{430}fe --till keeper --from staker");
     let invoice = mars.run("invoice 5USDM --merchant 1 --id a --till keeper --expires 1d");
     for mode in ["--dry-run", "--generate-only"] {
@@ -36,7 +41,7 @@ fn warnings_and_skipped_parts_show_in_every_style() {
 
     mars.run("dev set-balance governance 1000MARS");
     let guardian =
-        format!(r#"{{"set_guardian":{{"guardian":{{"address":"{TRADER}","sunset":3322512000}}}}}}"#);
+        format!(r#"{{"set_guardian":{{"guardian":{{"address":"{TRADER}","sunset":1956528000}}}}}}"#);
     for contract in ["treasury", "oracle"] {
         mars.run(&format!("tx wasm execute {contract} {guardian} --from governance --impersonate"));
     }

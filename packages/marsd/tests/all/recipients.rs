@@ -132,7 +132,7 @@ fn attempt(mars: &Protocol, line: &str) -> (i32, String) {
 /// Each with the words for it.
 fn lost_addresses(mars: &Protocol) -> [(String, &'static str); 5] {
     let oracle = mars.network().contract("oracle").unwrap().clone();
-    let created = mars.run(&format!(r#"tx wasm instantiate {} {{"owner":"{TRADER}","sources":[]}} --label other --no-admin --from trader"#, oracle.code_id));
+    let created = mars.run(&format!(r#"tx wasm instantiate {} {{"owner":"{TRADER}","usdm":"{TRADER}"}} --label other --no-admin --from trader"#, oracle.code_id));
     [
         (AccountId::new("mars", &[0; 20]).unwrap().to_string(), "the burn address"),
         (mars.run("query swap pool 2")["lp_token"].as_str().unwrap().into(), "that of the token"),

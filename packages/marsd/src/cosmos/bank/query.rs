@@ -54,7 +54,7 @@ impl Bank {
 
 /// A holder whose USDM is in cw20 form would otherwise think that it is gone.
 fn mention_tokens(context: &Context, account: &str) {
-    context.note(format!(
+    context.say(format!(
         "this leaves out cw20 tokens, such as USDM and XMS in that form; see marsd query account {account}"
     ));
 }

@@ -62,7 +62,7 @@ fn bank_queries_point_to_tokens(mars: &Protocol) {
         let text = mars.text(&format!("query bank {query}"));
         assert_eq!(text.contains("see marsd query account minter"), points, "{text}");
     }
-    assert!(!mars.text("query bank balances minter --quiet").contains("note"));
+    assert!(!mars.text("query bank balances minter --quiet").contains("leaves out"));
 }
 
 /// The values in the table rows with this name.
