@@ -1,8 +1,9 @@
-use cosmwasm_std::{Binary, CosmosMsg, Uint128, WasmMsg};
+use cosmwasm_std::{Binary, Uint128, WasmMsg};
 use mars_types::AssetUnchecked;
 use serde_json::{Value, json};
 
 use super::*;
+use crate::interchain::ibc::MsgTransfer;
 use crate::mock;
 use crate::plan::Reason;
 use crate::protocol::treasury::Basket;
@@ -42,8 +43,20 @@ fn shared_verdicts() {
 #[test]
 fn shared_messages() {
     for case in cases("recipients", "messages") {
-        let message: CosmosMsg = serde_json::from_value(encoded(&case["message"])).unwrap();
-        let found = in_proposal(&mock::network(), case["sender"].as_str().unwrap(), &message);
+        let (network, sender) = (mock::network(), case["sender"].as_str().unwrap());
+        // The DAO cannot send an IBC transfer, so only a transaction has one.
+        let found = match case["message"].pointer("/ibc/transfer") {
+            Some(transfer) => {
+                let (receiver, memo) = (field(transfer, "to_address"), field(transfer, "memo"));
+                in_messages(
+                    &network,
+                    &[MsgTransfer { sender: sender.into(), receiver, memo, ..Default::default() }.any()],
+                )
+            }
+            None => {
+                in_proposal(&network, sender, &serde_json::from_value(encoded(&case["message"])).unwrap())
+            }
+        };
         let mut found: Vec<_> = found.into_iter().map(|it| (it.address, it.role)).collect();
         found.sort_by(|a, b| a.0.cmp(&b.0));
         let expected =

@@ -5,7 +5,7 @@ use cosmrs::proto::cosmos::bank::v1beta1::MsgSend;
 use cosmrs::proto::cosmwasm::wasm::v1::{
     MsgExecuteContract, MsgInstantiateContract, MsgInstantiateContract2, MsgUpdateAdmin,
 };
-use cosmwasm_std::{BankMsg, Binary, CosmosMsg, IbcMsg, WasmMsg};
+use cosmwasm_std::{BankMsg, Binary, CosmosMsg, WasmMsg};
 use mars_types::Contract;
 use prost::Message;
 use serde::Deserialize;
@@ -88,10 +88,7 @@ impl Walk<'_> {
             ) => {
                 self.add(Role::Holder, admin);
             }
-            CosmosMsg::Ibc(IbcMsg::Transfer { to_address, memo, .. }) => {
-                self.add(Role::Remote, to_address);
-                self.memo(&memo.clone().into());
-            }
+
             _ => {}
         }
     }

@@ -201,6 +201,7 @@ fn a_proposal_refuses_a_lost_address_and_its_voters_are_warned() {
             code == 0 && said.contains(r#"{"warning":"message 1: what goes to"#) && said.contains(words),
             "{said}"
         );
+        mars.run("dev mine 20");
     }
     chain.stop();
 }
