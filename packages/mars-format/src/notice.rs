@@ -94,6 +94,18 @@ pub fn text(mars: &Mars, notice: &Notice) -> String {
         Notice::UnpricedCollateral(asset) => {
             format!("{} has no price, so the loans that it secures may be insolvent", mars.symbol(asset))
         }
+        Notice::EarlierDeadline(time) => {
+            format!("this trade expires at {}, the latest deadline that it can have", utc(*time))
+        }
+        Notice::Allowance(allowance) => format!(
+            "the limit allows for {} of interest until the deadline; whoever trades first can take that, and a \
+             shorter --deadline lowers it",
+            usdm(*allowance)
+        ),
+        Notice::ShortAtDeadline(cost) => format!(
+            "this repayment will fail before its deadline: by then it costs {}, which is more than it sends",
+            usdm(*cost)
+        ),
         Notice::Overpays(found) => overpayment(found),
         Notice::LostInterest { interest, closed } => format!(
             "repaying costs face value while notes do not trade{}; if your loan is safe, waiting can save up to {} of \
@@ -118,6 +130,9 @@ pub fn text(mars: &Mars, notice: &Notice) -> String {
             mars.symbol(asset)
         ),
         Notice::UnreadablePause { cause } => format!("the treasury may have paused the sale's coin: {cause}"),
+        Notice::UnknownRecipients { cause } => {
+            format!("a recipient may be an LP token or another contract, and could not be looked up: {cause}")
+        }
         Notice::BelongsToDao(name) if name == DAO => {
             "this will belong to the MarsDAO; for rewards and votes, use marsd tx staking stake".into()
         }

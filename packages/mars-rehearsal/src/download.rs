@@ -64,7 +64,7 @@ pub async fn pinned(chain: &Chain) -> Result<Chain, Error> {
     let live = chain.clone().at(chain.pinned_height().filter(|height| *height > 0)).pinned().await?;
     let response: Result<QueryParamsResponse, _> =
         live.query("/cosmos.auth.v1beta1.Query/Params", &QueryParamsRequest {}).await;
-    response.map_err(|error| explained(&live, error.into()))?;
+    response.map_err(|error| explained(&live, error))?;
     Ok(live)
 }
 
@@ -74,10 +74,10 @@ pub fn explained(live: &Chain, failure: Error) -> Error {
         return failure;
     }
     let height = live.pinned_height().unwrap_or_default();
-    Error::from(Error::NotFound(format!(
+    Error::NotFound(format!(
         "the node has pruned the state of block {height}, so nothing was rehearsed; select a node that keeps more \
          blocks with --node"
-    )))
+    ))
 }
 
 /// None if the node's error has one of these texts. Its code is not enough: a pruned block is "not found" too.

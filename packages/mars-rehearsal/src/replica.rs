@@ -88,7 +88,7 @@ impl Replica {
     pub fn edit<T>(&mut self, change: impl FnOnce(&Ctx) -> Result<T, mars_node::Error>) -> Result<T, Error> {
         self.chain.edit(change).map_err(Error::internal)?.map_err(|error| {
             let AbciError { codespace, code, log } = error.abci();
-            Error::Rejected(Refused { codespace, code, log }).into()
+            Error::Rejected(Refused { codespace, code, log })
         })
     }
 

@@ -142,7 +142,8 @@ function walkMemo(at: Place, memo: unknown): void {
   const json = jsonOf(memo);
   if (!isObject(json)) return;
   within(at, (inner) => {
-    for (const path of ["forward.receiver", "mars.owner", "mars.forward.receiver"])
+    for (const owner of textsAt(json, "mars.owner")) add(inner, "holder", owner);
+    for (const path of ["forward.receiver", "mars.forward.receiver"])
       for (const address of textsAt(json, path)) add(inner, "remote", address);
     for (const path of ["forward.next", "mars.forward.memo"])
       for (const next of valuesAt(json, path)) walkMemo(inner, next);

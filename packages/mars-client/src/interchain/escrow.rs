@@ -139,9 +139,8 @@ pub async fn vouchers(mars: &Mars) -> Result<Vec<network::Asset>> {
     let treasury::AssetsResponse { assets } = mars.treasury().assets().await?;
     let backing = assets.into_iter().filter(|entry| entry.listed || !entry.held.is_zero());
     let mut used: Vec<Asset> = backing.map(|entry| entry.asset).collect();
-    if let Ok(lending) = mars.network().contract("fixed-income") {
-        let fixed_income::CollateralResponse { collateral } =
-            mars.chain().smart(&lending.address, &fixed_income::QueryMsg::Collateral {}).await?;
+    if mars.has(crate::network::names::FIXED_INCOME) {
+        let fixed_income::CollateralResponse { collateral } = mars.loans().collateral().await?;
         let pledged = collateral.into_iter().filter(|entry| entry.open || !entry.locked.is_zero());
         used.extend(pledged.map(|entry| entry.asset));
     }

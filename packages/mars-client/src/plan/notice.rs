@@ -74,6 +74,12 @@ pub enum Notice {
     },
 
     // Loans
+    /// The message expires at this time, before the user's deadline.
+    EarlierDeadline(u64),
+    /// What a limit allows for the interest until the deadline, in uusdm. Another trader can take it before then.
+    Allowance(Uint128),
+    /// A repayment will cost this many uusdm at its deadline, which is more than it sends.
+    ShortAtDeadline(Uint128),
     /// A loan that would not be safe.
     Unhealthy {
         asset: Asset,
@@ -104,6 +110,10 @@ pub enum Notice {
     },
     /// A transfer to the contract with this name belongs to the MarsDAO.
     BelongsToDao(String),
+    /// Without a node, recipients that may be tokens or other contracts were not looked up.
+    UnknownRecipients {
+        cause: String,
+    },
 
     // Pauses
     UnreadableSwitches {
@@ -147,13 +157,16 @@ impl Notice {
     pub fn level(&self) -> Level {
         match self {
             Self::Impact(impact) if *impact <= Some(WARN_LOSS) => Level::Detail,
-            Self::Spared(_) | Self::NotRenewable(_) => Level::Detail,
             Self::RaisedMinimum { .. }
             | Self::TreasuryPaysMore { .. }
             | Self::BetterWithoutGateway(_)
             | Self::RaisedOrderMinimum(_)
             | Self::ExitInstead { .. }
-            | Self::ForeclosurePaused(_) => Level::Note,
+            | Self::EarlierDeadline(_)
+            | Self::Allowance(_)
+            | Self::ForeclosurePaused(_)
+            | Self::Spared(_)
+            | Self::NotRenewable(_) => Level::Note,
             Self::BelongsToDao(name) if name == crate::network::names::DAO => Level::Note,
             Self::UnreadableSwitches { .. }
             | Self::OtherGuardian { .. }

@@ -101,8 +101,7 @@ impl Backing {
     /// Also queries the reserve.
     pub async fn with_reserve(self, mars: &Mars) -> Result<Self> {
         let treasury = mars.contract("treasury")?;
-        let SolvencyResponse { reserve: xms, .. } =
-            mars.chain().smart(treasury, &treasury::QueryMsg::Solvency {}).await?;
+        let SolvencyResponse { reserve: xms, .. } = mars.treasury().solvency().await?;
         let limits = crate::protocol::older::reserve_limits(mars.chain(), treasury)
             .await?
             .and_then(|response| response.limits);

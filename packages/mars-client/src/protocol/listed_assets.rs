@@ -54,10 +54,8 @@ pub fn is_lp_token(asset: &Asset) -> bool {
 
 async fn with_pools(mars: &Mars, pools: Vec<PoolResponse>) -> Result<Vec<Asset>> {
     let mut listings = Vec::new();
-    if let Ok(contract) = mars.network().contract("treasury") {
-        let answer: treasury::AssetsResponse =
-            mars.chain().smart(&contract.address, &treasury::QueryMsg::Assets {}).await?;
-        for entry in answer.assets {
+    if mars.has("treasury") {
+        for entry in mars.treasury().assets().await?.assets {
             listings.push(Listing { id: entry.asset.into(), symbol: None, decimals: entry.decimals });
         }
     }

@@ -33,8 +33,7 @@ impl Membership<'_> {
     /// Queries all drops, without their art.
     pub async fn all_drops(self) -> Result<Vec<DropResponse>> {
         let query = QueryMsg::DropsWithoutArt { start_after: None, limit: Some(MAX_DROPS) };
-        let DropsResponse { drops } =
-            self.mars.chain().smart(self.mars.contract(MEMBERSHIP)?, &query).await?;
+        let DropsResponse { drops } = self.query(&query).await?;
         Ok(drops)
     }
 }

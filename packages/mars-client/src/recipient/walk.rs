@@ -13,7 +13,6 @@ use serde_json::Value;
 
 use super::Recipient;
 use crate::Any;
-
 use crate::interchain::ibc::{MSG_TRANSFER, MsgTransfer};
 use crate::meaning::{Meaning, Role};
 use crate::network::Network;
@@ -88,7 +87,7 @@ impl Walk<'_> {
             ) => {
                 self.add(Role::Holder, admin);
             }
-
+            // The DAO accepts no other message that has a recipient.
             _ => {}
         }
     }
@@ -150,8 +149,12 @@ impl Walk<'_> {
         if let Some(text) = memo.as_str() {
             return self.memo(&serde_json::from_str(text).unwrap_or_default());
         }
-        for path in ["/forward/receiver", "/mars/owner", "/mars/forward/receiver"] {
-            self.add(Role::Remote, memo.pointer(path).and_then(Value::as_str).unwrap_or_default());
+        for (role, path) in [
+            (Role::Remote, "/forward/receiver"),
+            (Role::Holder, "/mars/owner"),
+            (Role::Remote, "/mars/forward/receiver"),
+        ] {
+            self.add(role, memo.pointer(path).and_then(Value::as_str).unwrap_or_default());
         }
         for next in ["/forward/next", "/mars/forward/memo"].into_iter().filter_map(|path| memo.pointer(path))
         {

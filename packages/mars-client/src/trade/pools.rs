@@ -70,7 +70,7 @@ pub async fn quote_swap(
                 deadline: None,
             },
         };
-        let simulation: Simulation<SwapReceipt> = mars.chain().smart(swap, &query).await?;
+        let simulation: Simulation<SwapReceipt> = mars.swap().query(&query).await?;
         let price_impact = simulation.receipt.as_ref().and_then(|receipt| swap_impact(&pools, receipt));
         let quote = SwapQuote { simulation, price_impact, route };
         if quote.simulation.receipt.is_some() {

@@ -16,25 +16,23 @@ const FIT_DIGITS: u32 = 6;
 
 /// Simulates each route that applies to the pair of assets.
 pub async fn offers(mars: &Mars, pays: &AssetAmount, wanted: &Asset) -> Result<Vec<Attempt>> {
-    let treasury = mars.contract("treasury")?;
     let (usdm, xms) = (token(mars.network(), "usdm")?, token(mars.network(), "xms")?);
     let only = |amount: Uint128| vec![AssetAmount { asset: wanted.clone(), amount }];
     let (amount, min_out, deadline) = (pays.amount, None, None);
     let mut results = Vec::new();
     if *wanted == usdm && pays.asset != xms {
         let query = QueryMsg::SimulateMint { asset: pays.asset.clone().into(), amount, min_out, deadline };
-        let simulation: Simulation<MintReceipt> = mars.chain().smart(treasury, &query).await?;
+        let simulation: Simulation<MintReceipt> = mars.treasury().query(&query).await?;
         results.push(offered(Way::Mint, simulation, |receipt| only(receipt.usdm)));
     }
     if pays.asset == usdm && *wanted == xms {
         let query = QueryMsg::SimulateRedeem { usdm: amount, queue: false, min_out, deadline };
-        let simulation: Simulation<RedeemReceipt> = mars.chain().smart(treasury, &query).await?;
+        let simulation: Simulation<RedeemReceipt> = mars.treasury().query(&query).await?;
         results.push(offered(Way::Redeem, simulation, |receipt| only(receipt.xms)));
     }
     if pays.asset == usdm {
         let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: NEVER, recipient: None };
-        let query = QueryMsg::SimulateClaimBasket { id: None, amount: Some(amount), basket };
-        let simulation: Simulation<BasketReceipt> = mars.chain().smart(treasury, &query).await?;
+        let simulation = mars.treasury().simulate_claim_basket(None, Some(amount), basket).await?;
         let Simulation { receipt, refusal } = simulation;
         let offer = receipt.map(|receipt| Offer::exit(mars.network(), &receipt)).transpose()?;
         results.push(offer.ok_or_else(|| Unavailable::new(Way::Exit, refusal)));
@@ -78,8 +76,7 @@ pub async fn exceeded_capacity(mars: &Mars, refused: &Unavailable) -> Option<Uin
     use RefusalCode::{DayBudget, EpochBudget, MintLimit};
     let refusal =
         refused.refusal.as_ref().filter(|it| matches!(it.code, MintLimit | EpochBudget | DayBudget))?;
-    let treasury = &mars.network().contract("treasury").ok()?.address;
-    let epoch: EpochResponse = mars.chain().smart(treasury, &QueryMsg::Epoch {}).await.ok()?;
+    let epoch: EpochResponse = mars.treasury().epoch().await.ok()?;
     let capacity = match refusal.code {
         MintLimit => epoch.mint_limit.capacity,
         _ => epoch.epoch_budget.capacity.min(epoch.day_budget.capacity),

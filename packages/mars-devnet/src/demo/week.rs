@@ -126,7 +126,7 @@ impl<C: Console> Stage<'_, C> {
     async fn open_loan_markets(&mut self) -> Done {
         let (mars, query) =
             (self.console.mars(), fixed_income::QueryMsg::Dates { start_after: None, limit: None });
-        let DatesResponse { can_open, .. } = mars.ask(FIXED_INCOME, &query).await?;
+        let DatesResponse { can_open, .. } = mars.loans().query(&query).await?;
         let prices = self.last_prices.clone();
         let lasting = can_open.into_iter().filter(|maturity| *maturity > self.end + 4 * 86_400);
         for (maturity, debt) in lasting.collect::<Vec<_>>().into_iter().zip([24_000, 30_000, 36_000]) {

@@ -4,7 +4,6 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::CosmosMsg;
-use mars_client::network::names::{HYPERLANE, PAYMENTS};
 use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
 use mars_client::recipient::{Check, Risk};
 use mars_client::{Error, Kind, Mars};
@@ -19,6 +18,8 @@ use super::settings::Responses;
 /// What is known about the chain when a message executes. Each message updates it for the next.
 #[derive(Debug, Default, Clone)]
 pub struct Facts {
+    /// Who sends the messages, unless it is the MarsDAO.
+    pub sender: Option<String>,
     /// The responses that hold the current settings.
     pub responses: Responses,
     /// The code and the admin of contracts, by address.
@@ -46,7 +47,9 @@ impl Facts {
         is_upcoming: bool,
     ) -> Result<(), Error> {
         let check = Check::new(mars.network()).on(Some(mars.chain()));
-        for draft in describe_all(mars, &mut Self::default(), messages) {
+        for draft in
+            describe_all(mars, &mut Self { sender: self.sender.clone(), ..Self::default() }, messages)
+        {
             for id in draft.code_ids {
                 if self.checksums.contains_key(&id) {
                     continue;
@@ -73,7 +76,7 @@ impl Facts {
                 let query: Value = serde_json::from_str(query).unwrap_or_default();
                 // A contract that cannot be queried may be the very one that a proposal repairs.
                 let response = match mars.chain().smart(address, &query).await {
-                    Err(error @ Error::Unreachable { .. }) => return Err(error.into()),
+                    Err(error @ Error::Unreachable { .. }) => return Err(error),
                     response => response.ok(),
                 };
                 entry.insert(response);
@@ -86,17 +89,13 @@ impl Facts {
                 }
             }
             if self.routes.is_none() && !draft.routes.is_empty() {
-                let address = mars.contract(HYPERLANE)?;
-                let found: Option<RoutesResponse> =
-                    existing(mars.chain().smart(address, &hyperlane::QueryMsg::Routes {}).await)?;
+                let found: Option<RoutesResponse> = existing(mars.hyperlane().routes().await)?;
                 self.routes = found.map(|found| {
                     found.routes.into_iter().map(|route| (route.terms.domain, route.terms)).collect()
                 });
             }
             for merchant in draft.merchants {
-                let payments = mars.contract(PAYMENTS)?;
-                let shop: Option<MerchantResponse> =
-                    existing(mars.chain().smart(payments, &QueryMsg::Merchant { merchant }).await)?;
+                let shop: Option<MerchantResponse> = existing(mars.payments().merchant(merchant).await)?;
                 self.merchants.extend(shop.map(|shop| (merchant, shop.details)));
             }
         }

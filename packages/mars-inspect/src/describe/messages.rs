@@ -117,8 +117,8 @@ impl Writer<'_> {
     /// Warns of each recipient that would lose what it gets, or may.
     fn check_recipients(&mut self, message: &CosmosMsg) {
         let (network, dao) = (self.mars.network(), self.mars.contract(DAO).unwrap_or_default());
-        let check = Check::new(network);
-        for recipient in recipient::in_proposal(network, dao, message) {
+        let (check, sender) = (Check::new(network), self.facts.sender.as_deref().unwrap_or(dao));
+        for recipient in recipient::in_proposal(network, sender, message) {
             let risk =
                 check.known_risk(&recipient).or_else(|| self.facts.risks.get(&recipient.address).cloned());
             self.notes.warnings.extend(risk.map(|risk| risk.to_string()));

@@ -47,6 +47,7 @@ pub fn marked(json: &str) -> String {
 
 async fn action(mars: &Mars, facts: &mut Facts, message: &Any) -> Option<Action> {
     if let Some((sender, call)) = as_in_proposal(message) {
+        facts.sender = Some(sender.clone());
         let mut text = describe::message(mars, facts, call).await;
         if let Some(MsgInstantiateContract2 { salt, fix_msg, .. }) = unpack(message) {
             let also = if fix_msg { " and the message" } else { "" };

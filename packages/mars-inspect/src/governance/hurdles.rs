@@ -86,7 +86,7 @@ pub async fn power(mars: &Mars, account: &str) -> Result<Uint128, Error> {
     let staker = mars.staking().staker(account.into()).await?;
     let query = QueryMsg::Power { address: account.into(), height: None };
     for _ in 0..POLLS {
-        let VotingPowerResponse { power } = mars.ask(DAO, &query).await?;
+        let VotingPowerResponse { power } = mars.governance().query(&query).await?;
         if power >= staker.power {
             return Ok(power);
         }

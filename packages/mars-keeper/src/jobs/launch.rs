@@ -25,7 +25,9 @@ async fn of_genesis(tick: Tick<'_>) -> Result<Vec<Call>> {
     let event = tick.genesis().event().await?;
     let query = genesis::QueryMsg::SimulateLaunch {};
     let (msg, why) = match event.status {
-        Status::Open if tick.ask::<Simulation<LaunchReceipt>>("genesis", &query).await?.receipt.is_some() => {
+        Status::Open
+            if tick.genesis().query::<Simulation<LaunchReceipt>>(&query).await?.receipt.is_some() =>
+        {
             (genesis::ExecuteMsg::Launch {}, "genesis can launch")
         }
         Status::Closed if !unassigned(tick, "genesis").await?.is_zero() => {

@@ -86,12 +86,12 @@ impl<'a> Market<'a> {
             max_in: None,
             deadline: None,
         };
-        let Some(bought) = self.tick.ask::<Simulation<SwapReceipt>>("swap", &buy).await?.receipt else {
+        let Some(bought) = self.tick.swap().query::<Simulation<SwapReceipt>>(&buy).await?.receipt else {
             return Ok(None);
         };
         let (amount, basket) = (Some(usdm.into()), self.basket(vec![]));
         let exit = treasury::QueryMsg::SimulateClaimBasket { id: None, amount, basket };
-        let Some(exited) = self.tick.ask::<Simulation<BasketReceipt>>("treasury", &exit).await?.receipt
+        let Some(exited) = self.tick.treasury().query::<Simulation<BasketReceipt>>(&exit).await?.receipt
         else {
             return Ok(None);
         };
@@ -105,7 +105,7 @@ impl<'a> Market<'a> {
         let coin = &self.limits.coin;
         let mint =
             treasury::QueryMsg::RequiredForMint { asset: coin.asset.clone().into(), usdm: usdm.into() };
-        let MintRequirement { amount: cost, simulation } = self.tick.ask("treasury", &mint).await?;
+        let MintRequirement { amount: cost, simulation } = self.tick.treasury().query(&mint).await?;
         if simulation.receipt.is_none() || cost.u128() > self.balance {
             return Ok(None);
         }
@@ -116,7 +116,7 @@ impl<'a> Market<'a> {
             min_out: None,
             deadline: None,
         };
-        let sold = self.tick.ask::<Simulation<SwapReceipt>>("swap", &sell).await?.receipt;
+        let sold = self.tick.swap().query::<Simulation<SwapReceipt>>(&sell).await?.receipt;
         Ok(sold.and_then(|sold| Mint::new(coin, usdm, cost.u128(), sold.ask.amount.u128())))
     }
 

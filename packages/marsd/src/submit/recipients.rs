@@ -1,7 +1,7 @@
 //! Applies [the check of recipients](mars_client::recipient) with the policy of the command line.
 
 use mars_client::coins::Lookup;
-use mars_client::plan::{Planned, Reason};
+use mars_client::plan::{Notice, Planned, Reason};
 use mars_client::recipient::{self, Check, Gifts, Recipient, Role};
 use mars_client::{Any, Error};
 
@@ -18,9 +18,7 @@ impl TxArgs {
 
     pub(super) async fn check_recipients(&self, context: &Context, messages: &[Any]) -> Result<(), Failure> {
         let recipients = recipient::in_messages(context.network(), messages);
-        context.notify(
-            &check(context, self.flags.lookup(), self.gifts.clone()).require_safe(&recipients).await?,
-        );
+        context.notify(&require_safe(context, self.flags.lookup(), self.gifts.clone(), &recipients).await?);
         Ok(())
     }
 }
@@ -42,7 +40,7 @@ impl Gift {
 
     /// For recipients that are in no transaction of this command, such as those of an airdrop.
     pub async fn check(self, context: &Context, recipients: &[Recipient]) -> Result<(), Failure> {
-        context.notify(&check(context, Lookup::Balances, self.into()).require_safe(recipients).await?);
+        context.notify(&require_safe(context, Lookup::Balances, self.into(), recipients).await?);
         Ok(())
     }
 }
@@ -59,18 +57,35 @@ impl NamedGifts {
         lookup: Lookup,
         payees: &[(String, &str)],
     ) -> Result<(), Failure> {
-        let check = check(context, lookup, self.resolve(context)?);
-        for (place, address) in payees {
-            if let Err(error) = check.require_safe(&[Recipient::new(Role::Payee, address)]).await {
-                let Error::Recipient(risk) = error else { return Err(error.into()) };
-                return Err(context.declined(Reason::ListedRecipient { place: place.clone(), risk: *risk }));
+        let recipients =
+            Vec::from_iter(payees.iter().map(|(_, address)| Recipient::new(Role::Payee, address)));
+        match require_safe(context, lookup, self.resolve(context)?, &recipients).await {
+            Err(Error::Recipient(risk)) => {
+                let payee = payees.iter().find(|(_, address)| *address == risk.recipient.address);
+                let place = payee.map(|(place, _)| place.clone()).unwrap_or_default();
+                Err(context.declined(Reason::ListedRecipient { place, risk: *risk }))
             }
+            // The check of the transaction prints the notices.
+            other => Ok(other.map(drop)?),
         }
-        Ok(())
     }
 }
 
-fn check(context: &Context, lookup: Lookup, gifts: Gifts) -> Check<'_> {
-    let chain = (lookup != Lookup::Nothing).then(|| context.chain());
-    Check::new(context.network()).on(chain).accepting(gifts).refusing_unknown_contracts()
+/// A draft that needs no node still uses one that answers.
+async fn require_safe(
+    context: &Context,
+    lookup: Lookup,
+    gifts: Gifts,
+    recipients: &[Recipient],
+) -> Result<Vec<Notice>, Error> {
+    let check =
+        Check::new(context.network()).on(Some(context.chain())).accepting(gifts).refusing_unknown_contracts();
+    match check.require_safe(recipients).await {
+        Err(error) if lookup == Lookup::Nothing && !matches!(error, Error::Recipient(_)) => {
+            let mut notices = check.on(None).require_safe(recipients).await?;
+            notices.push(Notice::UnknownRecipients { cause: error.to_string() });
+            Ok(notices)
+        }
+        result => result,
+    }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::bench::{DEAD_NODE, Home};
+use crate::bench::{DEAD_NODE, Home, text};
 use crate::holdings::{DATE, PRICES, with_a_loan};
 use crate::protocol::{DAY, Protocol};
 use crate::start::Running;
@@ -34,9 +34,8 @@ fn go_to(mars: &Protocol, time: u64) {
     }
 }
 
-#[test]
-fn a_draft_of_notes_is_good_until_its_deadline() {
-    let (mars, chain) = with_a_loan();
+/// Opens the last maturity, and returns it.
+fn open_later_maturity(mars: &Protocol) -> u64 {
     let later = mars.run("query notes maturities")["can_open"]
         .as_array()
         .unwrap()
@@ -45,6 +44,13 @@ fn a_draft_of_notes_is_good_until_its_deadline() {
         .max()
         .unwrap();
     mars.run(&format!("tx notes provide {later} 8000USDM --from minter"));
+    later
+}
+
+#[test]
+fn a_draft_of_notes_is_good_until_its_deadline() {
+    let (mars, chain) = with_a_loan();
+    let later = open_later_maturity(&mars);
     mars.run("tx treasury mint 6000USDC --from trader");
     let all = [
         ("minter", format!("lend {DATE} 1000USDM")),
@@ -79,6 +85,46 @@ fn a_draft_of_notes_is_good_until_its_deadline() {
             ));
         }
     }
+    chain.stop();
+}
+
+#[test]
+fn a_distant_deadline_exposes_little_and_says_how_much() {
+    let (mars, chain) = with_a_loan();
+    let later = open_later_maturity(&mars);
+    mars.run("tx treasury mint 6000USDC --from trader");
+    go_to(&mars, MATURITY - 10 * DAY);
+    let draft = |line: String| {
+        let line = format!("tx notes {line} --generate-only --output json");
+        let output = mars.home.run(&line.split(' ').collect::<Vec<_>>()).output().unwrap();
+        (output.status.code().unwrap(), text(&output.stdout), text(&output.stderr))
+    };
+    let roll = |deadline: &str| {
+        let (_, tx, said) = draft(format!("roll {DATE} {later} BTC --from trader --deadline {deadline}"));
+        let roll = serde_json::from_str::<Value>(&tx).unwrap()["body"]["messages"][0]["msg"]["roll"].clone();
+        (roll["notes"].as_str().unwrap().parse::<u64>().unwrap(), roll["deadline"].as_u64().unwrap(), said)
+    };
+    let ((soon, ..), (distant, deadline, said)) = (roll("1d"), roll("100d"));
+    let grace = mars.run("query notes maturities")["dates"][0]["terms"]["grace"].as_u64().unwrap();
+    assert_eq!(deadline, MATURITY + grace);
+    assert!(distant < soon + soon / 200 && said.contains("this trade expires at"), "{soon} {distant} {said}");
+
+    let lend = format!("lend {DATE} 10USDM --from minter --max-loss 0.05 --deadline");
+    assert_eq!(draft(format!("{lend} 2m")).0, 0);
+    let (code, _, said) = draft(format!("{lend} 9d"));
+    assert!(
+        code == 6 && said.contains("whoever trades first") && said.contains("the trade can lose"),
+        "{said}"
+    );
+
+    let owed = mars.run(&format!("query notes loan {DATE} BTC trader"))["due"].as_str().unwrap().to_string();
+    let repay = |amount: &str| draft(format!("repay {DATE} BTC{amount} --from trader --deadline 30d")).2;
+    let face = format!(
+        " --amount {}USDM",
+        cosmwasm_std::Decimal::from_atomics(owed.parse::<u128>().unwrap(), 6).unwrap()
+    );
+    assert!(repay(&face).contains("will fail before its deadline"), "{}", repay(&face));
+    assert!(!repay("").contains("will fail"));
     chain.stop();
 }
 

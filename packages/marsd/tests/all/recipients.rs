@@ -7,7 +7,7 @@ use mars_client::AccountId;
 use mars_client::chain::modules;
 use serde_json::{Value, json};
 
-use crate::bench::{TRADER, text};
+use crate::bench::{DEAD_NODE, TRADER, text};
 use crate::holdings::{DATE, with_a_loan};
 use crate::protocol::Protocol;
 
@@ -171,6 +171,33 @@ fn every_command_refuses_each_lost_address_and_takes_a_wallet_or_a_gift() {
             assert!([0, 6].contains(&code) && !said.contains("what goes to"), "{line}: {said}");
         }
     }
+    chain.stop();
+}
+
+#[test]
+fn a_draft_with_fixed_gas_asks_a_node_if_it_can() {
+    let (mars, chain) = with_a_loan();
+    let [(burn, _), (lp_token, _), .., (contract, _)] = lost_addresses(&mars);
+    for line in ["tx token send TO 1USDM", "tx payroll list.csv --asset USDM"] {
+        let draft = |to: &str, flags: &str| {
+            fs::write(mars.path("list.csv"), format!("address,amount\n{TRADER},1\n{to},10\n")).unwrap();
+            attempt(
+                &mars,
+                &format!("{} --from minter --generate-only --gas 900000{flags}", line.replace("TO", to)),
+            )
+        };
+        let offline = format!(" --node {DEAD_NODE}");
+        for ((code, said), expected) in [
+            (draft(&lp_token, ""), (6, "that of the token")),
+            (draft(&lp_token, &offline), (0, "could not be looked up")),
+            (draft(&burn, &offline), (6, "the burn address")),
+        ] {
+            assert!(code == expected.0 && said.contains(expected.1), "{line}: {said}");
+        }
+    }
+    let own = format!("tx gateway order 10USDC USDM --from {contract} --generate-only --gas 900000");
+    let (code, said) = attempt(&mars, &own);
+    assert!(code == 0 && !said.contains("what goes to"), "{said}");
     chain.stop();
 }
 

@@ -8,7 +8,7 @@ use mars_types::fixed_income::{
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Bps, Refusal, RefusalCode};
 use serde::Serialize;
 
-use super::pool::{Bounded, Terms, Trade};
+use super::pool::{Bounded, Terms, Trade, closing};
 use super::{LoanId, Loans};
 use crate::Result;
 use crate::coins::Funds;
@@ -51,10 +51,11 @@ impl Loans<'_> {
         let query = QueryMsg::SimulateBorrow { date, asset, borrower, collateral: collateral.amount, size };
         let receipt: BorrowReceipt = plan.receipt(self.query(&query).await?)?;
         let trade = Trade::sell(date, receipt.notes, receipt.usdm);
-        plan.check_notes(&[trade], &terms.limits, self.mars.now().await?).await?;
+        plan.check_notes(&[trade], Uint128::zero(), &terms.limits, self.mars.now().await?).await?;
         let health = plan.health(date, &collateral.asset, receipt.loan).await?;
         let min_out = trade.usdm.saturating_sub(terms.margin(&trade));
-        plan.secure(date, collateral, trade.notes, min_out, terms.deadline_in(date))?;
+        let deadline = plan.deadline(terms, closing(date));
+        plan.secure(date, collateral, trade.notes, min_out, deadline)?;
         Ok(plan.finish(Borrowing { receipt, health }))
     }
 
@@ -101,7 +102,8 @@ impl Loans<'_> {
         }
         let (notes, cost) = (receipt.notes, receipt.cost);
         let limits = Limits { purpose: Purpose::Exit, ..terms.limits };
-        plan.check_notes(&[Trade::buy(date, notes, cost)], &limits, now).await?;
+        let trade = Trade::buy(date, notes, cost);
+        plan.check_notes(&[trade], trade.accrual(now, deadline), &limits, now).await?;
         plan.notices.extend(lost_interest(&pool, &receipt, now));
         let (usdm, asset) = (self.mars.usdm()?, loan.asset.clone());
         let funds = Funds::query(self.mars, &sender.address, &usdm).await?;
@@ -111,6 +113,10 @@ impl Loans<'_> {
             return Err(plan.refuse(refusal, Some(Advice::RepayPart)));
         }
         let bound = funds.affordable(cost, cost.saturating_add(margin).min(max));
+        let cost_then = cost.saturating_add(surcharge(&pool, &trade, now, deadline));
+        if bound < cost_then {
+            plan.notice(Notice::ShortAtDeadline(cost_then));
+        }
         let borrower = Some(loan.borrower.clone());
         let hook = Cw20HookMsg::Repay { date, asset: asset.clone(), borrower, notes, deadline };
         plan.pay(FIXED_INCOME, &usdm, bound, &hook)?;
@@ -140,16 +146,19 @@ impl Loans<'_> {
         let repaid = self.repayment(&mut plan, &loan, Uint128::MAX).await?;
         let (old, new) =
             (Trade::buy(from, repaid.notes, receipt.cost), Trade::sell(to, receipt.notes, receipt.usdm));
-        let (now, deadline) = (self.mars.now().await?, terms.deadline_in(to));
-        plan.check_notes(&[old, new], &terms.limits, now).await?;
-        let pool = self.date(from).await?;
-        plan.notices.extend(lost_interest(&pool, &repaid, now));
-        plan.health(to, &trusted(asset.clone()), receipt.loan).await?;
+        let (now, pool) = (self.mars.now().await?, self.date(from).await?);
+        // The new debt is fixed, however early this executes, so it allows for a day of late fees at most.
+        let deadline = plan.deadline(terms, closing(to).min(late_from(&pool).max(now.saturating_add(DAY))));
         // By the deadline, the old debt costs more, and the new notes bring more.
         let cost_then = new.usdm.saturating_add(surcharge(&pool, &old, now, deadline));
         let proceeds_then = new.usdm.saturating_add(new.accrual(now, deadline));
         let needed = new.notes.checked_mul_ceil((cost_then, proceeds_then)).unwrap_or_default();
-        let notes = needed.max(new.notes).saturating_add(terms.margin(&new));
+        let allowance = needed.saturating_sub(new.notes);
+        plan.check_notes(&[old, new], allowance, &terms.limits, now).await?;
+        plan.notices.extend(lost_interest(&pool, &repaid, now));
+        let extra = allowance.saturating_add(terms.margin(&new));
+        let (notes, debt) = (new.notes.saturating_add(extra), receipt.loan.debt.saturating_add(extra));
+        plan.health(to, &trusted(asset.clone()), Loan { debt, ..receipt.loan }).await?;
         plan.call(
             FIXED_INCOME,
             &ExecuteMsg::Roll { from, to, asset, notes, min_out: Uint128::zero(), deadline },
@@ -206,9 +215,12 @@ impl Planner<'_> {
 
 /// How much more a repayment costs at `deadline` if nobody trades: the interest that accrues, and then the late fee.
 fn surcharge(pool: &DateResponse, repayment: &Trade, now: u64, deadline: u64) -> Uint128 {
-    let late_from = pool.date.saturating_add(pool.terms.grace).max(now);
-    let fee = late_fee(repayment.notes, pool.terms.late, deadline.saturating_sub(late_from));
+    let fee = late_fee(repayment.notes, pool.terms.late, deadline.saturating_sub(late_from(pool).max(now)));
     repayment.accrual(now, deadline).saturating_add(fee)
+}
+
+fn late_from(pool: &DateResponse) -> u64 {
+    pool.date.saturating_add(pool.terms.grace)
 }
 
 /// The late fee of a debt for this time, uusdm.

@@ -7,7 +7,7 @@ use mars_types::fixed_income::{
 };
 
 use super::Loans;
-use super::pool::{Bounded, Terms, Trade, tolerated};
+use super::pool::{Bounded, Terms, Trade, closing, tolerated};
 use crate::network::names::FIXED_INCOME;
 use crate::plan::{Advice, Planned, Planner, Sender};
 use crate::trade::below;
@@ -37,10 +37,11 @@ impl Loans<'_> {
             plan.refuse(refusal, no_loans.then_some(Advice::Provide { date, usdm }))
         })?;
         let (trade, now) = (Trade::buy(date, receipt.notes, receipt.cost), self.mars.now().await?);
-        plan.check_notes(&[trade], &terms.limits, now).await?;
+        let deadline = plan.deadline(terms, closing(date));
+        let allowance = trade.accrual(now, deadline);
+        plan.check_notes(&[trade], allowance, &terms.limits, now).await?;
         plan.check_bad_debt(date, terms.limits.max_loss).await?;
-        let deadline = terms.deadline_in(date);
-        let cost_then = receipt.cost.saturating_add(trade.accrual(now, deadline));
+        let cost_then = receipt.cost.saturating_add(allowance);
         let affordable = receipt.notes.checked_multiply_ratio(receipt.cost, cost_then).unwrap_or_default();
         let notes = affordable.saturating_sub(terms.margin(&trade));
         let hook = Cw20HookMsg::Lend { date, notes, deadline, recipient: None };
@@ -60,8 +61,9 @@ impl Loans<'_> {
         let receipt =
             plan.receipt(self.simulate_sell(date, sender.address.clone(), Size::Usdm(usdm)).await?)?;
         let trade = Trade::sell(date, receipt.notes, receipt.usdm);
-        plan.check_notes(&[trade], &terms.limits, self.mars.now().await?).await?;
-        let (min_out, deadline) = (trade.usdm.saturating_sub(terms.margin(&trade)), terms.deadline_in(date));
+        plan.check_notes(&[trade], Uint128::zero(), &terms.limits, self.mars.now().await?).await?;
+        let (min_out, deadline) =
+            (trade.usdm.saturating_sub(terms.margin(&trade)), plan.deadline(terms, closing(date)));
         plan.call(
             FIXED_INCOME,
             &ExecuteMsg::Sell { date, notes: trade.notes, min_out, deadline, recipient: None },
@@ -84,16 +86,18 @@ impl Loans<'_> {
         let buy = needed.bought.saturating_add(tolerated(needed.bought.min(needed.usdm)));
         let receipt: ProvideReceipt = plan.receipt(self.query(&buying(Some(buy))).await?)?;
         let (trade, now) = (Trade::buy(date, receipt.bought, receipt.cost), self.mars.now().await?);
-        plan.check_notes(&[trade], &terms.limits, now).await?;
+        let deadline = plan.deadline(terms, closing(date));
+        let allowance = trade.accrual(now, deadline);
+        plan.check_notes(&[trade], allowance, &terms.limits, now).await?;
         plan.check_bad_debt(date, terms.limits.max_loss).await?;
         let margin = |value: Uint128| match terms.slippage {
             Some(slippage) => value.saturating_sub(below(value, slippage)),
             None => tolerated(value).saturating_mul(Uint128::new(2)),
         };
-        let (own_notes, deadline) = (needed.notes.saturating_sub(needed.bought), terms.deadline_in(date));
+        let own_notes = needed.notes.saturating_sub(needed.bought);
         let max_notes = own_notes.saturating_add(margin(own_notes));
         // What the notes cost more by the deadline is missing from the deposit.
-        let left = receipt.usdm.saturating_sub(trade.accrual(now, deadline));
+        let left = receipt.usdm.saturating_sub(allowance);
         let units = receipt.units.checked_multiply_ratio(left, receipt.usdm).unwrap_or(receipt.units);
         let min_units = units.saturating_sub(margin(units));
         let hook = Cw20HookMsg::ProvideUpTo { date, buy, max_notes, min_units, deadline };

@@ -4,7 +4,7 @@ use cosmwasm_std::{Decimal, Uint128};
 use mars_types::Bps;
 use mars_types::fixed_income::{CLOSING_TIME, DAY};
 
-use crate::plan::{Declined, Planner};
+use crate::plan::{Declined, Notice, Planner, Reason};
 use crate::trade::{Limits, PoolLoss, below, points};
 
 const YEAR: u64 = 365 * DAY;
@@ -38,11 +38,6 @@ impl Terms {
             None => tolerated(notes.saturating_sub(*usdm)),
         }
     }
-
-    /// A trade cannot execute after its maturity has closed, so its deadline does not claim that.
-    pub(super) fn deadline_in(&self, date: u64) -> u64 {
-        self.deadline.min(closing(date))
-    }
 }
 
 /// The slippage tolerated on this amount of interest.
@@ -51,7 +46,7 @@ pub(super) fn tolerated(interest: Uint128) -> Uint128 {
 }
 
 /// The last second in which a maturity's notes trade.
-fn closing(date: u64) -> u64 {
+pub(super) fn closing(date: u64) -> u64 {
     date.saturating_sub(CLOSING_TIME)
 }
 
@@ -105,10 +100,20 @@ impl Trade {
 }
 
 impl Planner<'_> {
-    /// Applies the limits to the price impact of these trades together.
+    /// The user's deadline, with a notice if the trade must expire at `latest` instead.
+    pub(super) fn deadline(&mut self, terms: &Terms, latest: u64) -> u64 {
+        if latest < terms.deadline {
+            self.notice(Notice::EarlierDeadline(latest));
+        }
+        terms.deadline.min(latest)
+    }
+
+    /// Applies the limits to the price impact of these trades together. The `allowance` is the part of the message's
+    /// limit that keeps it good until its deadline. Another trader can take it before then, so it counts as a loss.
     pub(super) async fn check_notes(
         &mut self,
         trades: &[Trade],
+        allowance: Uint128,
         limits: &Limits,
         now: u64,
     ) -> Result<(), Declined> {
@@ -126,7 +131,15 @@ impl Planner<'_> {
             return Ok(());
         }
         let impact = impacts.into_iter().sum::<Option<Decimal>>().map(points);
-        self.check_pool(PoolLoss { distance: None, impact }, limits)
+        self.check_pool(PoolLoss { distance: None, impact }, limits)?;
+        let size = trades.iter().map(|trade| trade.usdm).max().unwrap_or_default();
+        let share = Decimal::checked_from_ratio(allowance, size).unwrap_or_default();
+        if share < Decimal::bps(1) {
+            return Ok(());
+        }
+        self.notice(Notice::Allowance(allowance));
+        let distance = Some(impact.unwrap_or(0).saturating_add(points(share)));
+        limits.check_pool(PoolLoss { distance, impact }).map_err(|why| self.decline(Reason::Pool(why)))
     }
 }
 

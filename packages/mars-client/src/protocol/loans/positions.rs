@@ -59,8 +59,7 @@ impl Positions {
     /// The contract has no index by account, so this asks every maturity. `now` is the time of the block.
     pub async fn query(mars: &Mars, account: &str, now: u64) -> Result<Self> {
         let contract = mars.contract(FIXED_INCOME)?;
-        let CollateralResponse { collateral } =
-            mars.chain().smart(contract, &QueryMsg::Collateral {}).await?;
+        let CollateralResponse { collateral } = mars.loans().collateral().await?;
         let mut found = Self::default();
         for market in mars.loans().maturities().await?.dates {
             let date = market.date;
@@ -74,23 +73,16 @@ impl Positions {
                 let health = appraiser.health(&loan.asset, Loan { debt: loan.due, ..loan.loan })?;
                 found.loans.push(OwnLoan { date, loan, health });
             }
-            found.lending.extend(Lending::query(mars.chain(), contract, &market, account, now).await?);
+            found.lending.extend(Lending::query(mars, &market, account, now).await?);
         }
         Ok(found)
     }
 }
 
 impl Lending {
-    async fn query(
-        chain: &Chain,
-        contract: &str,
-        market: &DateResponse,
-        account: &str,
-        now: u64,
-    ) -> Result<Option<Self>> {
+    async fn query(mars: &Mars, market: &DateResponse, account: &str, now: u64) -> Result<Option<Self>> {
         let (date, address) = (market.date, || account.to_string());
-        let AccountResponse { notes, units, received, .. } =
-            chain.smart(contract, &QueryMsg::Account { date, address: address() }).await?;
+        let AccountResponse { notes, units, received, .. } = mars.loans().account(date, address()).await?;
         if notes.is_zero() && units.is_zero() {
             return Ok(None);
         }
@@ -111,15 +103,13 @@ impl Lending {
         if now < date {
             return Ok(Some(lending));
         }
-        let claim: Simulation<ClaimReceipt> =
-            chain.smart(contract, &QueryMsg::SimulateClaim { date, address: address() }).await?;
+        let claim = mars.loans().simulate_claim(date, address()).await?;
         match claim.result() {
             Ok(ClaimReceipt { withdrawn, paid }) => lending.claimable = withdrawn.saturating_add(paid),
             Err(refusal) if refusal.code == RefusalCode::TooSmall => {}
             Err(refusal) => return Err(Error::Internal(format!("a claim would fail: {}", refusal.message))),
         }
-        let ForeclosedResponse { foreclosed } =
-            chain.smart(contract, &QueryMsg::Foreclosed { date, address: address() }).await?;
+        let ForeclosedResponse { foreclosed } = mars.loans().foreclosed(date, address()).await?;
         for entry in foreclosed {
             // A claim turns pool shares into notes, which have received no collateral yet.
             let pooled = entry.amount.checked_multiply_ratio(lending.pool_notes, market.issued);

@@ -63,9 +63,8 @@ pub async fn watched(mars: &Mars, name: &str) -> Result<Vec<PauseEntry<Value>>> 
 
 /// Whether the treasury has paused this asset, which may then be worth far less than its price.
 pub async fn is_asset_paused(mars: &Mars, asset: AssetUnchecked) -> Result<bool> {
-    let address = mars.contract("treasury")?;
     let response: PausesResponse<SwitchUnchecked> =
-        mars.chain().smart(address, &treasury::QueryMsg::Pauses {}).await?;
+        mars.treasury().query(&treasury::QueryMsg::Pauses {}).await?;
     let switch = SwitchUnchecked::Asset(asset);
     Ok(response.pauses.iter().any(|entry| entry.paused && entry.switch == switch))
 }

@@ -50,7 +50,7 @@ impl Switch {
     }
 
     fn address<'a>(&self, mars: &'a Mars) -> Result<&'a str, Error> {
-        Ok(mars.contract(self.contract)?)
+        mars.contract(self.contract)
     }
 
     /// Its message with this name: `pause` or `unpause`.

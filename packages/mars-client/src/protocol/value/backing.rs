@@ -49,10 +49,8 @@ pub struct Reserves {
 impl Reserves {
     /// `supply` is that of USDM. Read it from the same [pinned](Chain::pinned) chain.
     pub async fn query(mars: &Mars, supply: Uint128) -> Result<Self> {
-        let treasury = mars.contract("treasury")?;
-        let AssetsResponse { assets } = mars.chain().smart(treasury, &QueryMsg::Assets {}).await?;
-        let PositionsResponse { positions, .. } =
-            mars.chain().smart(treasury, &QueryMsg::Positions {}).await?;
+        let AssetsResponse { assets } = mars.treasury().assets().await?;
+        let PositionsResponse { positions, .. } = mars.treasury().positions().await?;
         let held: Vec<_> = held(&assets, &positions).map(|(entry, _)| entry.asset.clone()).collect();
         let prices = Prices::query(mars, &held).await?;
         let owed = supply.saturating_sub(pooled(&token(mars.network(), "usdm")?, &positions));

@@ -66,11 +66,8 @@ pub struct Appraiser {
 
 impl Appraiser {
     pub async fn query(mars: &Mars, date: u64) -> Result<Self> {
-        let contract = mars.contract(FIXED_INCOME)?;
-        let DateResponse { terms: params, .. } =
-            mars.chain().smart(contract, &QueryMsg::Date { date }).await?;
-        let CollateralResponse { collateral } =
-            mars.chain().smart(contract, &QueryMsg::Collateral {}).await?;
+        let DateResponse { terms: params, .. } = mars.loans().date(date).await?;
+        let CollateralResponse { collateral } = mars.loans().collateral().await?;
         let assets: Vec<_> = collateral.iter().map(|entry| entry.asset.clone()).collect();
         Ok(Self { params, collateral, prices: Prices::query(mars, &assets).await? })
     }

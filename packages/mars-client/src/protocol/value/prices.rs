@@ -61,8 +61,7 @@ impl LastPrice {
                 response => response?,
             };
         let last_median = if hides_reports(&inspection) {
-            let feeds: FeedsResponse =
-                mars.chain().smart(contract, &oracle::QueryMsg::Feeds { asset: id() }).await?;
+            let feeds = mars.oracle().feeds(id()).await?;
             feeds.last_median.map(|median| median.price)
         } else {
             None

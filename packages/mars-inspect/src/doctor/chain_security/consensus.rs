@@ -93,7 +93,7 @@ pub async fn bond(mars: &Mars, dao: &ConfigResponse) -> Finding {
     let solvency = mars.treasury().solvency().await?;
     let question =
         oracle::QueryMsg::Prices { assets: vec![AssetUnchecked::cw20(dao.xms.as_str())], market: None };
-    let response: PricesResponse = mars.ask(ORACLE, &question).await?;
+    let response: PricesResponse = mars.oracle().query(&question).await?;
     let price = response.prices.into_iter().find_map(|entry| entry.price).map(|price| price.band.low);
     let assets = solvency.unpriced.is_empty().then_some(solvency.external_high);
     Ok(judge_bond(bonded, quorum.unwrap_or(Uint128::MAX), price, assets))

@@ -67,7 +67,7 @@ impl<'a> Market<'a> {
         let (offer, deadline) = (|| asset.clone().into(), tick.now.saturating_add(DEADLINE));
         let mut sales = vec![];
         let mint = treasury::QueryMsg::SimulateMint { asset: offer(), amount, min_out: None, deadline: None };
-        if let Some(minted) = tick.ask::<Simulation<MintReceipt>>("treasury", &mint).await?.receipt {
+        if let Some(minted) = tick.treasury().query::<Simulation<MintReceipt>>(&mint).await?.receipt {
             let min_out = less_slippage(minted.usdm);
             let hook =
                 treasury::Cw20HookMsg::Mint { min_out: min_out.min(enough), deadline, recipient: None };
@@ -82,7 +82,7 @@ impl<'a> Market<'a> {
                 min_out: None,
                 deadline: None,
             };
-            if let Some(sold) = tick.ask::<Simulation<SwapReceipt>>("swap", &sell).await?.receipt {
+            if let Some(sold) = tick.swap().query::<Simulation<SwapReceipt>>(&sell).await?.receipt {
                 let min_out = less_slippage(sold.ask.amount);
                 let hook = swap::Cw20HookMsg::Swap {
                     route,

@@ -45,13 +45,14 @@ impl Payment {
             borrower: troubled.loan.borrower.to_string(),
             usdm,
         };
-        let receipt = match tick.ask::<Simulation<LiquidateReceipt>>(CONTRACT, &query(max)).await?.result() {
+        let receipt = match tick.loans().query::<Simulation<LiquidateReceipt>>(&query(max)).await?.result() {
             Err(refusal) if matches!(refusal.code, RefusalCode::Healthy | RefusalCode::NotFound) => {
                 return Ok(Quote::Gone);
             }
             // A partial repayment must not leave dust.
             Err(refusal) if refusal.code == RefusalCode::TooSmall => {
-                tick.ask::<Simulation<_>>(CONTRACT, &query(max.saturating_sub(troubled.min_part)))
+                tick.loans()
+                    .query::<Simulation<_>>(&query(max.saturating_sub(troubled.min_part)))
                     .await?
                     .receipt
             }

@@ -36,7 +36,7 @@ impl Airdrop {
             }
             Self::Claimed { label, indices } => {
                 let query = QueryMsg::Claimed { label, indices: indices.clone() };
-                let answer: ClaimedResponse = context.ask(AIRDROP, &query).await?;
+                let answer: ClaimedResponse = context.airdrop().query(&query).await?;
                 let rows = indices.iter().zip(&answer.claimed).map(|(index, claimed)| {
                     [index.to_string(), if *claimed { "claimed" } else { "-" }.into()]
                 });

@@ -47,8 +47,10 @@ impl Sale {
 
         let terms = format!("{} for at least {least}", amount_text(sold.value, &sold.asset));
         context.say(format!(
-            "sells {terms}; today that brings {today}, and the DAO keeps what it does not pay out\n\
-             if XMS falls by more than {slippage} %, the proposal fails; \
+            "sells {terms}; today that brings {today}, and the DAO keeps what it does not pay out"
+        ));
+        context.note(format!(
+            "if XMS falls by more than {slippage} %, the proposal fails; \
              whoever executes it can push the proceeds down to the minimum"
         ));
         let swap = json!({"swap": {"route": quote.offer.route, "min_out": minimum.to_string(), "deadline": DEADLINE}});

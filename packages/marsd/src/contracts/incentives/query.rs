@@ -67,7 +67,7 @@ impl Incentives {
             Self::Days { days: asked, account } => {
                 let account = account.map(|account| context.address(&account)).transpose()?;
                 let query = QueryMsg::Days { days: asked, account };
-                let answer: DaysResponse = context.ask(INCENTIVES, &query).await?;
+                let answer: DaysResponse = context.incentives().query(&query).await?;
                 Ok(Output::new(json_of(&answer)?, days(context, &answer)?))
             }
             Self::Contract(query) => query.run(context, INCENTIVES).await,

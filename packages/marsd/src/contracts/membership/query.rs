@@ -78,7 +78,7 @@ impl Membership {
             }
             Self::Worn { account } => {
                 let query = QueryMsg::Worn { account: context.address(&account)? };
-                let response: WornResponse = context.ask(MEMBERSHIP, &query).await?;
+                let response: WornResponse = context.membership().query(&query).await?;
                 let percent = |bps: u16| format!("{} %", decimal(bps.into(), 2));
                 let rows = response
                     .tokens

@@ -157,7 +157,7 @@ impl Notes {
                 let (asset, borrower) = (context.asset_id(&asset)?, context.address(&borrower)?);
                 let collateral = Asset::from_key(&asset.to_string()).map_err(Failure::internal)?;
                 let query = QueryMsg::SimulateAuction { date, asset, borrower };
-                let answer: Simulation<AuctionReceipt> = context.ask(FIXED_INCOME, &query).await?;
+                let answer: Simulation<AuctionReceipt> = context.loans().query(&query).await?;
                 let receipt = answer.result().map_err(Failure::would_refuse)?;
                 Ok(Output::new(json_of(&receipt)?, auction(context, &collateral, &receipt)?))
             }

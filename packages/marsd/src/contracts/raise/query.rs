@@ -63,7 +63,7 @@ impl Genesis {
             }
             Self::SimulateLaunch => {
                 let query = genesis::QueryMsg::SimulateLaunch {};
-                let response: Simulation<LaunchReceipt> = context.ask(GENESIS, &query).await?;
+                let response: Simulation<LaunchReceipt> = context.genesis().query(&query).await?;
                 let terms = terms().await?;
                 simulated(&response, |receipt| launch(context, &terms, receipt))
             }
@@ -83,7 +83,7 @@ impl Sale {
             }
             Self::SimulateFinish => {
                 let query = sale::QueryMsg::SimulateFinish {};
-                let response: Simulation<sale::Outcome> = context.ask(SALE, &query).await?;
+                let response: Simulation<sale::Outcome> = context.sale().query(&query).await?;
                 let terms = terms().await?;
                 simulated(&response, |receipt| outcome(context, &terms, receipt))
             }

@@ -94,7 +94,7 @@ impl Staking {
                     None => context.chain().status().await?.height,
                 };
                 let query = QueryMsg::VotingPower { address: context.address(&account)?, height };
-                let response: VotingPowerResponse = context.ask(STAKING, &query).await?;
+                let response: VotingPowerResponse = context.staking().query(&query).await?;
                 Ok(Output::new(json_of(&response)?, context.show_token("xms", response.power)?))
             }
             Self::Contract(query) => query.run(context, STAKING).await,

@@ -23,7 +23,7 @@ pub async fn simulate<T: DeserializeOwned>(
     if !tx.flags.simulates() {
         return Ok(None);
     }
-    let simulation: Simulation<T> = context.ask(TREASURY, query).await?;
+    let simulation: Simulation<T> = context.treasury().query(query).await?;
     match simulation.refusal {
         Some(refusal) => Err(Failure::would_refuse(refusal)),
         None => Ok(simulation.receipt),

@@ -77,7 +77,7 @@ impl Vesting {
                     None => context.chain().status().await?.height,
                 };
                 let query = QueryMsg::VotingPower { address: context.address(&account)?, height };
-                let answer: VotingPowerResponse = context.ask(VESTING, &query).await?;
+                let answer: VotingPowerResponse = context.vesting().query(&query).await?;
                 Ok(Output::new(json_of(&answer)?, context.show_token("xms", answer.power)?))
             }
             Self::Contract(query) => query.run(context, VESTING).await,

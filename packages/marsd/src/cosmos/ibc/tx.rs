@@ -90,7 +90,7 @@ impl Transfer {
             memo: self.memo.clone(),
         };
         let question = QueryMsg::SimulateTransfer { token: token.into(), amount, transfer: msg.clone() };
-        let simulated: Simulation<TransferReceipt> = context.ask(BRIDGE, &question).await?;
+        let simulated: Simulation<TransferReceipt> = context.bridge().query(&question).await?;
         let receipt = simulated.result().map_err(Failure::would_refuse)?;
         let PortResponse { port_id } = context.bridge().port().await?;
         let client = context.chain().ibc_client(&port_id, &msg.channel).await?;

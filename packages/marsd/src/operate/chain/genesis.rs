@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use mars_client::io::atomic_file::{Batch, PUBLIC};
 use mars_client::network::Network;
+use mars_client::plan::Level;
 use mars_client::tx::wasm::checksum;
 use mars_deploy::mars_chain::file::ChainFile;
 use mars_deploy::mars_chain::gentx::{self, Gentx};
@@ -15,7 +16,7 @@ use serde_json::{Value, json};
 use super::pretty;
 use crate::failure::{Failure, Outcome};
 use crate::output::Output;
-use crate::output::printer::with_warnings;
+use crate::output::printer::Printer;
 use crate::output::table::{fields, list};
 
 fn load(path: &Path) -> Result<(ChainFile, Network), Failure> {
@@ -31,7 +32,13 @@ fn load(path: &Path) -> Result<(ChainFile, Network), Failure> {
     Ok((file, network))
 }
 
-pub fn draft(file: &Path, out: &Path) -> Outcome {
+fn warn(file: &ChainFile, printer: &Printer) -> Vec<String> {
+    let warnings = settings::warnings(file);
+    warnings.iter().for_each(|warning| printer.print(Level::Warning, warning));
+    warnings
+}
+
+pub fn draft(file: &Path, out: &Path, printer: &Printer) -> Outcome {
     let (file, _) = load(file)?;
     let path = out.join("draft-genesis.json");
     let mut batch = Batch::default();
@@ -43,12 +50,11 @@ pub fn draft(file: &Path, out: &Path) -> Outcome {
          {}chaind genesis gentx KEY {stake} --chain-id {} --home HOME --pubkey NODE_PUBKEY --ip 127.0.0.1",
         file.bech32_prefix, file.chain_id
     );
-    let warnings = settings::warnings(&file);
-    let json = json!({"genesis": path, "stake": stake, "warnings": warnings});
-    Ok(Output::new(json, with_warnings(text, &warnings)).with_brief(stake))
+    let json = json!({"genesis": path, "stake": stake, "warnings": warn(&file, printer)});
+    Ok(Output::new(json, text).with_brief(stake))
 }
 
-pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path) -> Outcome {
+pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path, printer: &Printer) -> Outcome {
     let (file, network) = load(file)?;
     let gentxs = gentx::collect(&file, gentxs)?;
     let genesis = pretty(&genesis::build(&file, &gentxs)?)?;
@@ -91,8 +97,7 @@ pub fn collect(file: &Path, gentxs: &[PathBuf], out: &Path) -> Outcome {
         ("service files", &folder.display().to_string()),
     ]);
     let table = list(&["validator", "signature", "name"], gentxs.iter().map(validator_row));
-    let warnings = settings::warnings(&file);
-    let text = with_warnings(format!("{table}\n\n{written}"), &warnings);
+    let (text, warnings) = (format!("{table}\n\n{written}"), warn(&file, printer));
     let json = json!({"genesis": genesis, "sha256": hash, "network": network, "validators": validators,
         "configure_node": script, "keepers": keepers, "services": services, "warnings": warnings});
     Ok(Output::new(json, text).with_brief(hash))

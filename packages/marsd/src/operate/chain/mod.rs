@@ -13,6 +13,7 @@ use serde::Serialize;
 
 use crate::context::{Context, Globals};
 use crate::failure::{Failure, Outcome};
+use crate::output::printer::Printer;
 
 #[derive(Debug, Subcommand)]
 pub enum Chain {
@@ -76,9 +77,10 @@ impl Chain {
     pub async fn run(self, globals: &Globals) -> Outcome {
         // Before the genesis, there is no network file.
         let context = || Context::new(globals.clone());
+        let printer = Printer::new(Some(globals.style()));
         match self {
-            Self::Genesis { file, out } => genesis::draft(&file, &out),
-            Self::Collect { file, gentxs, out } => genesis::collect(&file, &gentxs, &out),
+            Self::Genesis { file, out } => genesis::draft(&file, &out, &printer),
+            Self::Collect { file, gentxs, out } => genesis::collect(&file, &gentxs, &out, &printer),
             Self::AddCoin(coin) => coin.run(&context()?).await,
             Self::Registry { out } => registry::run(&context()?, &out).await,
         }

@@ -127,7 +127,7 @@ impl Check<'_> {
         covers(&format!("after {name} the campaign would have"), uxms, owed)?;
         // For example, the DAO may not have the XMS.
         let dao = self.context.contract(DAO)?;
-        let caveat = match dry_run(&self.context.chain(), dao, &proposal.messages).await?.outcome {
+        let caveat = match dry_run(self.context.chain(), dao, &proposal.messages).await?.outcome {
             Simulated::Fails(why) => {
                 let why = why.refusal().map_or_else(|| why.to_string(), |refusal| refusal_text(&refusal));
                 return refused(format!("matches the list, but would fail now: {why}"));
