@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cosmrs::proto::cosmos::bank::v1beta1::{QueryDenomMetadataRequest, QueryDenomMetadataResponse};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_types::swap::{Native, NativesResponse, PoolResponse};
-use mars_types::{AssetUnchecked, swap, treasury};
+use mars_types::{AssetUnchecked, swap};
 
 use crate::chain::Chain;
 use crate::network::Asset;

@@ -1,7 +1,7 @@
 //! The treasury's ways to trade, and how much of a refused trade fits within its limits.
 
 use cosmwasm_std::Uint128;
-use mars_types::treasury::{BasketReceipt, BasketTerms, EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
+use mars_types::treasury::{BasketTerms, EpochResponse, MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{Asset, AssetAmount, Refusal, RefusalCode, Simulation};
 
 use super::{Attempt, Coverage, Offer, Prices, Unavailable, Way, offered, token};

@@ -6,7 +6,6 @@
 use std::fs;
 
 use mars_client::Error;
-use mars_client::network::names::FIXED_INCOME;
 use mars_format::figures::day;
 use mars_types::fixed_income::{self, DatesResponse};
 

@@ -7,8 +7,8 @@ use cosmwasm_std::CosmosMsg;
 use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
 use mars_client::recipient::{Check, Risk};
 use mars_client::{Error, Kind, Mars};
-use mars_types::hyperlane::{self, RouteTerms, RoutesResponse};
-use mars_types::payments::{Merchant, MerchantResponse, QueryMsg};
+use mars_types::hyperlane::{RouteTerms, RoutesResponse};
+use mars_types::payments::{Merchant, MerchantResponse};
 use mars_types::{AssetUnchecked, delegator};
 use serde_json::Value;
 

@@ -117,7 +117,8 @@ fn a_distant_deadline_exposes_little_and_says_how_much() {
         "{said}"
     );
 
-    let owed = mars.run(&format!("query notes loan {DATE} BTC trader"))["due"].as_str().unwrap().to_string();
+    let owed =
+        mars.run(&format!("query notes loans {DATE}"))["loans"][0]["due"].as_str().unwrap().to_string();
     let repay = |amount: &str| draft(format!("repay {DATE} BTC{amount} --from trader --deadline 30d")).2;
     let face = format!(
         " --amount {}USDM",

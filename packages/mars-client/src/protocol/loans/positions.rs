@@ -5,10 +5,9 @@ use mars_types::fixed_income::{
     AccountResponse, ClaimReceipt, CollateralResponse, DAY, DateResponse, ForeclosedResponse, Loan,
     LoanResponse, QueryMsg,
 };
-use mars_types::{AssetAmount, Bps, RefusalCode, Simulation};
+use mars_types::{AssetAmount, Bps, RefusalCode};
 use serde::Serialize;
 
-use crate::chain::Chain;
 use crate::network::names::FIXED_INCOME;
 use crate::protocol::value::{Appraiser, LoanHealth};
 use crate::{Error, Mars, Result};

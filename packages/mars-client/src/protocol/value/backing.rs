@@ -2,7 +2,7 @@
 
 use cosmwasm_std::Uint128;
 use mars_types::treasury::{
-    AssetEntry, AssetsResponse, Level, PositionEntry, PositionKind, PositionsResponse, QueryMsg,
+    AssetEntry, AssetsResponse, Level, PositionEntry, PositionKind, PositionsResponse,
 };
 use mars_types::{Asset, Bps};
 use serde::Serialize;

@@ -1,12 +1,11 @@
 //! How far a loan is from liquidation.
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_types::fixed_income::{CollateralEntry, CollateralResponse, DateResponse, Loan, Params, QueryMsg};
+use mars_types::fixed_income::{CollateralEntry, CollateralResponse, DateResponse, Loan, Params};
 use mars_types::{Asset, Bps};
 use serde::Serialize;
 
 use super::prices::{LastPrice, Prices, Status, scale};
-use crate::network::names::FIXED_INCOME;
 use crate::{Error, Mars, Result};
 
 /// In basis points.

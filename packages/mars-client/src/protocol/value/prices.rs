@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Decimal, Uint128};
-use mars_types::oracle::{self, ActionKind, FeedsResponse, InspectResponse};
+use mars_types::oracle::{self, ActionKind, InspectResponse};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, RefusalCode};
 use serde::{Deserialize, Serialize};
 

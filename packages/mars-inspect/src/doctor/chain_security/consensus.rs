@@ -8,7 +8,7 @@ use cw20::{Cw20QueryMsg, TokenInfoResponse};
 use mars_client::Mars;
 use mars_client::chain::Chain;
 use mars_client::coins::Coins;
-use mars_client::network::names::{DAO, ORACLE};
+use mars_client::network::names::DAO;
 use mars_format::figures::{count, length, usd};
 use mars_types::AssetUnchecked;
 use mars_types::delegator::{self, BOND, HoldingsResponse};

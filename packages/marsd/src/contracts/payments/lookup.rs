@@ -1,7 +1,6 @@
 //! Finds the payment of an invoice, by its id.
 
 use mars_client::checkout::DETAILS_MARK;
-use mars_client::network::names::PAYMENTS;
 use mars_types::payments::{InvoiceResponse, QueryMsg};
 
 use crate::context::Context;
