@@ -56,3 +56,40 @@ export async function refusedEverywhere(
 
   assert.deepEqual(await protocol.books(caller), books);
 }
+
+/** A mint or a redemption. The minimum is in base units. */
+type Trade = { name: "mint" | "redeem"; amount: string; min_out?: string; deadline?: number };
+
+/** Like `refusedEverywhere`. `marsd` never signs a trade that the treasury refuses, so a raw message goes to the block. */
+export async function tradeRefusedEverywhere(
+  role: chain.Role,
+  trade: Trade,
+  expected: Expected,
+): Promise<void> {
+  const { name, amount, min_out = "1", deadline = (await chain.now()) + 600 } = trade;
+  const terms = [
+    "--min-out",
+    `${min_out}${name === "mint" ? "uusdm" : "uxms"}`,
+    "--deadline",
+    String(deadline),
+  ];
+  for (const options of [["--dry-run"], [], ["--gas", "1500000"]]) {
+    const { status, txhash, ...refusal } = await refused(
+      "tx",
+      "treasury",
+      name,
+      amount,
+      ...terms,
+      "--from",
+      role,
+      ...options,
+    );
+    assert.deepEqual({ status, txhash }, { status: exit.rejected, txhash: null });
+    assertRefusal(refusal, expected);
+  }
+  const msg = JSON.stringify({ [name]: { min_out, deadline, ...(name === "redeem" && { queue: false }) } });
+  const raw = /usdm$/i.test(amount)
+    ? ["token", "send", "treasury", amount, "--msg", msg]
+    : ["wasm", "execute", "treasury", msg, "--amount", amount];
+  await refusedEverywhere(role, raw, expected);
+}

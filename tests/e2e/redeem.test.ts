@@ -5,7 +5,7 @@ import { before, describe, test } from "node:test";
 
 import type { ExecuteResult } from "@cosmjs/cosmwasm";
 
-import { refusedEverywhere } from "./attempts.ts";
+import { tradeRefusedEverywhere } from "./attempts.ts";
 import * as chain from "./chain.ts";
 import { output } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
@@ -96,11 +96,15 @@ describe("redeeming USDM", () => {
     // The budget refills during the test, and the end of an epoch would set it again from the amounts minted
     // and redeemed.
     const min = (BigInt(level) * 99n) / 100n;
-    await refusedEverywhere("trader", ["treasury", "redeem", `${asked}uusdm`, "--min-out", "1uxms"], {
-      code: "epoch_budget",
-      value: String(asked),
-      limit: [min, asked],
-    });
+    await tradeRefusedEverywhere(
+      "trader",
+      { name: "redeem", amount: `${asked}uusdm` },
+      {
+        code: "epoch_budget",
+        value: String(asked),
+        limit: [min, asked],
+      },
+    );
   });
 
   test("all invariants of the contracts hold", async () => {

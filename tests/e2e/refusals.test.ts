@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { before, describe, test } from "node:test";
 
-import { refusedEverywhere } from "./attempts.ts";
+import { refusedEverywhere, tradeRefusedEverywhere } from "./attempts.ts";
 import * as chain from "./chain.ts";
 import { skipEpochsUntil } from "./clock.ts";
 import { decide } from "./dao.ts";
@@ -11,14 +11,7 @@ import { output } from "./marsd.ts";
 import * as protocol from "./protocol.ts";
 import { reportUnfedPrice, unfed, withTestSettings, withUsdm } from "./stage.ts";
 
-/** With an explicit minimum, `--gas N` sends a mint that the treasury would refuse. */
-const mint = (amount: string, ...options: string[]) => [
-  "treasury",
-  "mint",
-  amount,
-  ...(options.includes("--min-out") ? [] : ["--min-out", "1uusdm"]),
-  ...options,
-];
+const mint = (amount: string) => ({ name: "mint", amount }) as const;
 const usd = (amount: bigint) => `${amount}uusdc`;
 
 /** A raw mint message, for funds that `marsd tx treasury mint` would never send. */
@@ -38,7 +31,7 @@ describe("the treasury rejects minting", () => {
     const { price } = await protocol.price({ native: "sats" });
     assert(price, "BTC has a price");
     const value = (500_000_000n * protocol.atomics(price.band.low)) / 10n ** 20n;
-    await refusedEverywhere("minter", mint("5BTC"), {
+    await tradeRefusedEverywhere("minter", mint("5BTC"), {
       code: "class_limit",
       value: String(value),
       limit: String(room),
@@ -50,14 +43,14 @@ describe("the treasury rejects minting", () => {
     const held = await protocol.held(unfed.asset);
     const amount = unfed.cap - held + 1n;
     const expected = { code: "asset_cap", value: String(held + amount), limit: String(unfed.cap) } as const;
-    await refusedEverywhere("minter", mint(`${amount}${unfed.denom}`), expected);
+    await tradeRefusedEverywhere("minter", mint(`${amount}${unfed.denom}`), expected);
   });
 
   test("above the daily mint limit", async () => {
     const { level, capacity } = (await protocol.epoch()).mint_limit;
     const amount = 9_000_000_000_000n;
     const limit: [bigint, bigint] = [BigInt(level), BigInt(capacity)];
-    await refusedEverywhere("minter", mint(usd(amount)), {
+    await tradeRefusedEverywhere("minter", mint(usd(amount)), {
       code: "mint_limit",
       value: String(amount),
       limit,
@@ -71,23 +64,31 @@ describe("the treasury rejects minting", () => {
     });
     const amount = BigInt(room) + 1n;
     const value = String(BigInt(user_owned) + amount);
-    await refusedEverywhere("minter", mint(usd(amount)), { code: "supply_cap", value, limit: cap_user });
+    await tradeRefusedEverywhere("minter", mint(usd(amount)), { code: "supply_cap", value, limit: cap_user });
   });
 
   test("after the deadline", async () => {
     const now = await chain.now();
-    const deadline = String(now - 1);
+    const deadline = now - 1;
     const value: [bigint, bigint] = [BigInt(now), BigInt(now) + 600n];
-    await refusedEverywhere("minter", mint("100USDC", "--deadline", deadline), {
-      code: "deadline_passed",
-      value,
-      limit: deadline,
-    });
+    await tradeRefusedEverywhere(
+      "minter",
+      { ...mint("100USDC"), deadline },
+      {
+        code: "deadline_passed",
+        value,
+        limit: String(deadline),
+      },
+    );
   });
 
   test("for less than the caller's minimum", async () => {
-    const args = mint("100USDC", "--min-out", "100.000001USDM");
-    await refusedEverywhere("minter", args, { code: "min_out", value: "100000000", limit: "100000001" });
+    const trade = { ...mint("100USDC"), min_out: "100000001" };
+    await tradeRefusedEverywhere("minter", trade, {
+      code: "min_out",
+      value: "100000000",
+      limit: "100000001",
+    });
   });
 
   test("with two coins, and without coins", async () => {
@@ -104,7 +105,7 @@ describe("the treasury rejects minting", () => {
     await output("tx", "treasury", "pause", "mint", "--from", "guardian");
     try {
       const limit = await protocol.mintPausedUntil();
-      await refusedEverywhere("minter", mint("100USDC"), { code: "paused", value: "mint", limit });
+      await tradeRefusedEverywhere("minter", mint("100USDC"), { code: "paused", value: "mint", limit });
     } finally {
       await decide("Mint again", {
         contractAddress: protocol.treasury,
@@ -117,6 +118,10 @@ describe("the treasury rejects minting", () => {
   test("for a token that is not listed: USDM itself", async () => {
     await withUsdm("minter", 1_000_000n);
     const value = `cw20:${protocol.usdm}`;
-    await refusedEverywhere("minter", mint("1USDM"), { code: "not_listed", value, limit: "listed assets" });
+    await tradeRefusedEverywhere("minter", mint("1USDM"), {
+      code: "not_listed",
+      value,
+      limit: "listed assets",
+    });
   });
 });

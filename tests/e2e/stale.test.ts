@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { before, describe, test } from "node:test";
 
-import { refusedEverywhere } from "./attempts.ts";
+import { tradeRefusedEverywhere } from "./attempts.ts";
 import * as chain from "./chain.ts";
 import { moveTo } from "./clock.ts";
 import * as protocol from "./protocol.ts";
@@ -21,10 +21,14 @@ describe("an expired price", () => {
     assert.equal(price, null);
     assert.deepEqual([refusal?.code, refusal?.value, refusal?.limit], ["no_price", "0", "3"]);
 
-    await refusedEverywhere("minter", ["treasury", "mint", `1000000${unfed.denom}`, "--min-out", "1uusdm"], {
-      code: "no_price",
-      value: `${refusal?.message}: 0 of 3`,
-      limit: "a fresh price",
-    });
+    await tradeRefusedEverywhere(
+      "minter",
+      { name: "mint", amount: `1000000${unfed.denom}` },
+      {
+        code: "no_price",
+        value: `${refusal?.message}: 0 of 3`,
+        limit: "a fresh price",
+      },
+    );
   });
 });

@@ -74,7 +74,7 @@ pub fn explain(mars: &Mars, subject: &Subject, reason: Reason) -> Explained {
             format!("add --contract {}; to narrow a grant, revoke it first", dropped.join(" --contract ")),
         ),
         Reason::ListedRecipient { risk, .. } => {
-            (plain, format!("{} {}", recipient_hint(&risk), mars.name(&risk.recipient.address)))
+            (plain, format!("{}={}", recipient_hint(&risk), mars.name(&risk.recipient.address)))
         }
         Reason::SolanaMailbox(_) => (plain, "name the recipient's wallet".into()),
         Reason::SolanaWithoutKey(_) => {

@@ -76,7 +76,7 @@ pub enum Notice {
     // Loans
     /// The message expires at this time, before the user's deadline.
     EarlierDeadline(u64),
-    /// What a limit allows for the interest until the deadline, in uusdm. Another trader can take it before then.
+    /// What a limit allows for the interest until the deadline, in uusdm. Another trader can take it.
     Allowance(Uint128),
     /// A repayment will cost this many uusdm at its deadline, which is more than it sends.
     ShortAtDeadline(Uint128),

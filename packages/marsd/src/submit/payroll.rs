@@ -8,6 +8,7 @@ use mars_client::coins::Lookup;
 use mars_client::io::text;
 use mars_client::network::amount::Amount;
 use mars_client::plan::Reason;
+use mars_client::recipient::Role;
 use mars_client::table::{Mark, Payment, PaymentLayout, Payments};
 use mars_format::figures::amount_text;
 use mars_inspect::describe::payouts::{Payout, Summary};
@@ -77,7 +78,7 @@ impl PayrollArgs {
         require_room(context, table.rows.len(), max, holder)?;
         let payees: Vec<_> =
             table.rows.iter().map(|row| (format!("line {}", row.line), row.account.as_str())).collect();
-        self.gifts.check(context, lookup, &payees).await?;
+        self.gifts.check(context, lookup, Role::Payee, &payees).await?;
         let payout = |Payment { account, amount, .. }: &Payment| Payout {
             account: account.clone(),
             asset: (&amount.asset).into(),

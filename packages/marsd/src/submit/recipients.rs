@@ -38,7 +38,7 @@ impl Gift {
         context.quoted(planned)
     }
 
-    /// For recipients that are in no transaction of this command, such as those of an airdrop.
+    /// For recipients that are in no transaction of this command, such as the one in a quote.
     pub async fn check(self, context: &Context, recipients: &[Recipient]) -> Result<(), Failure> {
         context.notify(&require_safe(context, Lookup::Balances, self.into(), recipients).await?);
         Ok(())
@@ -50,23 +50,23 @@ impl NamedGifts {
         self.gift.iter().map(|account| context.address(account)).collect::<Result<_, _>>().map(Gifts::Only)
     }
 
-    /// Checks the payees of a list, so that a refusal says which one it is about, like "line 3".
+    /// Checks the payees of a list, so that a refusal says which one it is about, like "line 3". The notices
+    /// are not printed, because a transaction has its own check.
     pub async fn check(
         &self,
         context: &Context,
         lookup: Lookup,
+        role: Role,
         payees: &[(String, &str)],
-    ) -> Result<(), Failure> {
-        let recipients =
-            Vec::from_iter(payees.iter().map(|(_, address)| Recipient::new(Role::Payee, address)));
+    ) -> Result<Vec<Notice>, Failure> {
+        let recipients = Vec::from_iter(payees.iter().map(|(_, address)| Recipient::new(role, address)));
         match require_safe(context, lookup, self.resolve(context)?, &recipients).await {
             Err(Error::Recipient(risk)) => {
                 let payee = payees.iter().find(|(_, address)| *address == risk.recipient.address);
                 let place = payee.map(|(place, _)| place.clone()).unwrap_or_default();
                 Err(context.declined(Reason::ListedRecipient { place, risk: *risk }))
             }
-            // The check of the transaction prints the notices.
-            other => Ok(other.map(drop)?),
+            other => Ok(other?),
         }
     }
 }

@@ -109,13 +109,17 @@ fn a_distant_deadline_exposes_little_and_says_how_much() {
     assert_eq!(deadline, MATURITY + grace);
     assert!(distant < soon + soon / 200 && said.contains("this trade expires at"), "{soon} {distant} {said}");
 
-    let lend = format!("lend {DATE} 10USDM --from minter --max-loss 0.05 --deadline");
-    assert_eq!(draft(format!("{lend} 2m")).0, 0);
-    let (code, _, said) = draft(format!("{lend} 9d"));
-    assert!(
-        code == 6 && said.contains("whoever trades first") && said.contains("the trade can lose"),
-        "{said}"
-    );
+    for trade in [
+        format!("lend {DATE} 10USDM --from minter"),
+        format!("borrow {DATE} 10USDM --collateral 0.001BTC --from trader"),
+    ] {
+        assert_eq!(draft(format!("{trade} --max-loss 0.05 --deadline 2m")).0, 0, "{trade}");
+        let (code, _, said) = draft(format!("{trade} --max-loss 0.05 --deadline 9d"));
+        assert!(
+            code == 6 && said.contains("whoever trades first") && said.contains("the trade can lose"),
+            "{said}"
+        );
+    }
 
     let owed =
         mars.run(&format!("query notes loans {DATE}"))["loans"][0]["due"].as_str().unwrap().to_string();

@@ -119,7 +119,7 @@ fn a_gift_to_one_payee_leaves_the_others_checked() {
     let [first, second] = [20, 32].map(|length| AccountId::new("mars", &vec![0; length]).unwrap());
     let line = payroll(&home, format!("{TRADER},5 USDM\n{first},5 USDM\n{second},5 USDM"));
     assert_refused(&home, 6, &line, "line 2: what goes to the burn address");
-    assert_refused(&home, 6, &line, &format!("add --gift {first}"));
+    assert_refused(&home, 6, &line, &format!("add --gift={first}"));
     assert_refused(&home, 6, &format!("{line} --gift {first}"), "line 3: ");
     home.exits(0, &offline(&format!("{line} --gift {first} --gift {second}")));
 }

@@ -11,9 +11,11 @@ use crate::bench::{DEAD_NODE, TRADER, text};
 use crate::holdings::{DATE, with_a_loan};
 use crate::protocol::Protocol;
 
+const AIRDROP: &str = "airdrop build list.csv --label list --replace";
+
 /// A line for each way in which a command names a recipient, who is `TO`.
 const LOCAL: [&str; 39] = [
-    "airdrop build list.csv --label list --replace",
+    AIRDROP,
     "query gateway mint-memo 10USDC --owner TO",
     "query gateway pay-memo LINK USDC --owner TO",
     "query gateway sell-memo 10USDM USDC --owner TO",
@@ -178,13 +180,12 @@ fn every_command_refuses_each_lost_address_and_takes_a_wallet_or_a_gift() {
 fn a_draft_with_fixed_gas_asks_a_node_if_it_can() {
     let (mars, chain) = with_a_loan();
     let [(burn, _), (lp_token, _), .., (contract, _)] = lost_addresses(&mars);
-    for line in ["tx token send TO 1USDM", "tx payroll list.csv --asset USDM"] {
+    for line in ["tx token send TO 1USDM", "tx payroll list.csv --asset USDM", AIRDROP] {
+        let line = line.to_string()
+            + if line == AIRDROP { "" } else { " --from minter --generate-only --gas 900000" };
         let draft = |to: &str, flags: &str| {
             fs::write(mars.path("list.csv"), format!("address,amount\n{TRADER},1\n{to},10\n")).unwrap();
-            attempt(
-                &mars,
-                &format!("{} --from minter --generate-only --gas 900000{flags}", line.replace("TO", to)),
-            )
+            attempt(&mars, &format!("{}{flags}", line.replace("TO", to)))
         };
         let offline = format!(" --node {DEAD_NODE}");
         for ((code, said), expected) in [
@@ -195,6 +196,11 @@ fn a_draft_with_fixed_gas_asks_a_node_if_it_can() {
             assert!(code == expected.0 && said.contains(expected.1), "{line}: {said}");
         }
     }
+    fs::write(mars.path("list.csv"), format!("address,amount\n{contract},1\n{burn},10\n")).unwrap();
+    let (code, said) = attempt(&mars, &format!("{AIRDROP} --gift={contract}"));
+    assert!(code == 6 && said.contains(&format!("add --gift={burn}")), "{said}");
+    assert_eq!(attempt(&mars, &format!("{AIRDROP} --gift={contract} --gift={burn}")).0, 0);
+
     let own = format!("tx gateway order 10USDC USDM --from {contract} --generate-only --gas 900000");
     let (code, said) = attempt(&mars, &own);
     assert!(code == 0 && !said.contains("what goes to"), "{said}");

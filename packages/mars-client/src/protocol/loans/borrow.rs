@@ -51,10 +51,10 @@ impl Loans<'_> {
         let query = QueryMsg::SimulateBorrow { date, asset, borrower, collateral: collateral.amount, size };
         let receipt: BorrowReceipt = plan.receipt(self.query(&query).await?)?;
         let trade = Trade::sell(date, receipt.notes, receipt.usdm);
-        plan.check_notes(&[trade], Uint128::zero(), &terms.limits, self.mars.now().await?).await?;
+        let (now, deadline) = (self.mars.now().await?, plan.deadline(terms, closing(date)));
+        plan.check_notes(&[trade], trade.accrual(now, deadline), &terms.limits, now).await?;
         let health = plan.health(date, &collateral.asset, receipt.loan).await?;
         let min_out = trade.usdm.saturating_sub(terms.margin(&trade));
-        let deadline = plan.deadline(terms, closing(date));
         plan.secure(date, collateral, trade.notes, min_out, deadline)?;
         Ok(plan.finish(Borrowing { receipt, health }))
     }
@@ -149,15 +149,11 @@ impl Loans<'_> {
         let (now, pool) = (self.mars.now().await?, self.date(from).await?);
         // The new debt is fixed, however early this executes, so it allows for a day of late fees at most.
         let deadline = plan.deadline(terms, closing(to).min(late_from(&pool).max(now.saturating_add(DAY))));
-        // By the deadline, the old debt costs more, and the new notes bring more.
-        let cost_then = new.usdm.saturating_add(surcharge(&pool, &old, now, deadline));
-        let proceeds_then = new.usdm.saturating_add(new.accrual(now, deadline));
-        let needed = new.notes.checked_mul_ceil((cost_then, proceeds_then)).unwrap_or_default();
-        let allowance = needed.saturating_sub(new.notes);
-        plan.check_notes(&[old, new], allowance, &terms.limits, now).await?;
+        let (least, most) = rolled_notes(&pool, &old, &new, now, deadline);
+        plan.check_notes(&[old, new], most.saturating_sub(least), &terms.limits, now).await?;
         plan.notices.extend(lost_interest(&pool, &repaid, now));
-        let extra = allowance.saturating_add(terms.margin(&new));
-        let (notes, debt) = (new.notes.saturating_add(extra), receipt.loan.debt.saturating_add(extra));
+        let notes = most.saturating_add(terms.margin(&new));
+        let debt = receipt.loan.debt.saturating_add(notes.saturating_sub(new.notes));
         plan.health(to, &trusted(asset.clone()), Loan { debt, ..receipt.loan }).await?;
         plan.call(
             FIXED_INCOME,
@@ -213,6 +209,24 @@ impl Planner<'_> {
     }
 }
 
+/// The least and the most new notes that pay for the old debt at any time until `deadline`, if nobody trades. The debt's
+/// cost and the notes' proceeds both grow evenly, except when the old pool closes and when the late fee begins.
+fn rolled_notes(
+    pool: &DateResponse,
+    old: &Trade,
+    new: &Trade,
+    now: u64,
+    deadline: u64,
+) -> (Uint128, Uint128) {
+    let times = [closing(old.date), closing(old.date).saturating_add(1), late_from(pool), deadline];
+    let needed = times.map(|time| time.min(deadline).max(now)).map(|time| {
+        let cost = new.usdm.saturating_add(surcharge(pool, old, now, time));
+        let proceeds = new.usdm.saturating_add(new.accrual(now, time));
+        new.notes.checked_mul_ceil((cost, proceeds)).unwrap_or(new.notes)
+    });
+    (needed.into_iter().fold(new.notes, Uint128::min), needed.into_iter().fold(new.notes, Uint128::max))
+}
+
 /// How much more a repayment costs at `deadline` if nobody trades: the interest that accrues, and then the late fee.
 fn surcharge(pool: &DateResponse, repayment: &Trade, now: u64, deadline: u64) -> Uint128 {
     let fee = late_fee(repayment.notes, pool.terms.late, deadline.saturating_sub(late_from(pool).max(now)));
@@ -240,6 +254,19 @@ fn lost_interest(pool: &DateResponse, receipt: &RepayReceipt, now: u64) -> Optio
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_roll_is_sized_for_its_worst_moment() {
+        let pool = serde_json::from_value(super::super::tests::maturity(10 * DAY)).unwrap();
+        // The old debt gains 100 a day, and the last 100 when its pool closes. The new notes gain 100 a day too.
+        let old = Trade::buy(10 * DAY, Uint128::new(1_001_000), Uint128::new(1_000_000));
+        let new = Trade::sell(100 * DAY, Uint128::new(1_010_000), Uint128::new(1_000_000));
+        let extra = |deadline| {
+            let (least, most) = rolled_notes(&pool, &old, &new, 0, deadline);
+            (new.notes.u128() - least.u128(), most.u128() - new.notes.u128())
+        };
+        assert_eq!([0, 9 * DAY, 10 * DAY].map(extra), [(0, 0), (0, 0), (0, 100)]);
+    }
 
     #[test]
     fn the_late_fee_grows_by_the_second() {

@@ -61,9 +61,9 @@ impl Loans<'_> {
         let receipt =
             plan.receipt(self.simulate_sell(date, sender.address.clone(), Size::Usdm(usdm)).await?)?;
         let trade = Trade::sell(date, receipt.notes, receipt.usdm);
-        plan.check_notes(&[trade], Uint128::zero(), &terms.limits, self.mars.now().await?).await?;
-        let (min_out, deadline) =
-            (trade.usdm.saturating_sub(terms.margin(&trade)), plan.deadline(terms, closing(date)));
+        let (now, deadline) = (self.mars.now().await?, plan.deadline(terms, closing(date)));
+        plan.check_notes(&[trade], trade.accrual(now, deadline), &terms.limits, now).await?;
+        let min_out = trade.usdm.saturating_sub(terms.margin(&trade));
         plan.call(
             FIXED_INCOME,
             &ExecuteMsg::Sell { date, notes: trade.notes, min_out, deadline, recipient: None },

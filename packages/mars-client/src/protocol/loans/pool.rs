@@ -108,8 +108,8 @@ impl Planner<'_> {
         terms.deadline.min(latest)
     }
 
-    /// Applies the limits to the price impact of these trades together. The `allowance` is the part of the message's
-    /// limit that keeps it good until its deadline. Another trader can take it before then, so it counts as a loss.
+    /// Applies the limits to the price impact of these trades together. The `allowance` is how far their price moves by
+    /// itself until the deadline. One limit must cover that whole time, so another trader can take it: it counts as a loss.
     pub(super) async fn check_notes(
         &mut self,
         trades: &[Trade],

@@ -9,12 +9,16 @@ use crate::{Mars, mock};
 
 const DATE: u64 = 100 * DAY;
 
+const DEBT: &str = "10000000000";
+
+pub(super) fn maturity(date: u64) -> Value {
+    json!({"date": date, "rate": "0", "borrow_rate": "0", "lend_rate": "0", "cash": DEBT, "notes": DEBT,
+        "room": "0", "units": "1", "issued": DEBT, "debt": DEBT, "paid": "0", "lost": "0", "late": "0", "claimed": "0",
+        "payout": "10000", "terms": Params::default()})
+}
+
 /// The maturity's only loan owes 10,000 USDM, and its collateral of 0.1 BTC is worth 6,000.
 fn with_insolvent_loan(reserve: &'static str) -> Mars {
-    let debt = "10000000000";
-    let maturity = json!({"date": DATE, "rate": "0", "borrow_rate": "0", "lend_rate": "0", "cash": debt, "notes": debt,
-        "room": "0", "units": "1", "issued": debt, "debt": debt, "paid": "0", "lost": "0", "late": "0", "claimed": "0",
-        "payout": "10000", "terms": Params::default()});
     let pages = std::sync::Mutex::new(std::collections::BTreeSet::new());
     mock::mars(move |_, query| {
         // Every other page of a list is its end.
@@ -31,9 +35,9 @@ fn with_insolvent_loan(reserve: &'static str) -> Mars {
             "simulate_lend" => {
                 json!({"receipt": {"notes": "100", "cost": "100", "fee": "0", "yearly": "0", "rate": "0"}})
             }
-            "dates" => json!({"dates": page(maturity.clone()), "can_open": []}),
+            "dates" => json!({"dates": page(maturity(DATE)), "can_open": []}),
             "loans" => json!({"loans": page(json!({"asset": {"native": "sats"}, "borrower": "mars1b",
-                "loan": {"collateral": "10000000", "debt": debt}, "due": debt}))}),
+                "loan": {"collateral": "10000000", "debt": DEBT}, "due": DEBT}))}),
             "inspect" => json!({"asset": {"native": "sats"}, "path": [], "verdicts": [],
                 "price": {"band": {"low": "60000", "high": "60000"}, "median": "60000", "age": 0}}),
             "reserve" => {

@@ -4,6 +4,7 @@ use cosmwasm_std::Uint128;
 use mars_client::Any;
 use mars_client::coins::Lookup;
 use mars_client::network::amount::Amount;
+use mars_client::recipient::Role;
 use mars_client::tx::message;
 use mars_format::figures::length;
 use mars_inspect::describe::payouts::{Payout, Summary};
@@ -114,7 +115,7 @@ impl MultiSend {
             recipients.iter().map(|name| context.address(name)).collect::<Result<_, _>>()?;
         let numbered =
             (1u64..).zip(&recipients).map(|(number, to)| (format!("recipient {number}"), to.as_str()));
-        self.gifts.check(context, lookup, &numbered.collect::<Vec<_>>()).await?;
+        self.gifts.check(context, lookup, Role::Payee, &numbered.collect::<Vec<_>>()).await?;
         let (mut messages, mut payouts) = (vec![], vec![]);
         for to in recipients {
             messages.extend(sends(context, from.as_ref(), &to, &amounts)?);

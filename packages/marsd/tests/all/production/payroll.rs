@@ -127,7 +127,7 @@ fn a_key_pays_all_or_nobody(mars: &Protocol) {
     });
     fs::write(mars.path("list.csv"), format!("{},5USDM\n{contract},5USDM", stranger(1))).unwrap();
     for line in [pay, "tx gov template payroll list.csv"] {
-        assert!(fails(mars, 6, line).contains("line 2: the whole amount may be lost"));
+        assert!(fails(mars, 6, line).contains(&format!("line 2: what goes to {contract} may be lost")));
     }
     let paid = mars.run(&format!("{pay} --gift {contract}"));
     assert_eq!(paid["receipt"]["new_accounts"], json!([stranger(1)]));

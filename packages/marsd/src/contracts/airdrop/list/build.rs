@@ -2,13 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
+use mars_client::coins::Lookup;
 use mars_client::io::atomic_file::{Batch, PUBLIC};
 use mars_client::io::text::quoted;
 use mars_client::network::amount::decimal_text;
 use mars_client::network::names::AIRDROP;
 use mars_client::proposal::{Action, Proposal};
 use mars_client::protocol::airdrop::{Published, Summary};
-use mars_client::recipient::{Recipient, Role};
+use mars_client::recipient::Role;
 use mars_client::table::Layout;
 use mars_format::figures::count;
 use mars_types::airdrop::MAX_LABEL;
@@ -21,6 +22,7 @@ use crate::contracts::airdrop::show::{summary, xms};
 use crate::failure::{Failure, Outcome};
 use crate::input;
 use crate::output::columns;
+use crate::submit::terms::NamedGifts;
 
 impl Build {
     pub async fn run(self, context: &Context) -> Outcome {
@@ -31,8 +33,12 @@ impl Build {
             each.map(|each| of_token(context, &each, "xms")).transpose()?.map(|each| each.value.u128());
         let table =
             input::table(table, context.prefix(), Layout { each, unit, mark: decimal, ..Layout::default() })?;
-        let holders = table.entries.iter().map(|entry| Recipient::new(Role::Holder, &entry.account));
-        gift.check(context, &holders.collect::<Vec<_>>()).await?;
+        if gift.as_ref().is_none_or(|named| !named.is_empty()) {
+            let holders =
+                Vec::from_iter(table.entries.iter().map(|it| ("the list".into(), it.account.as_str())));
+            let gifts = NamedGifts { gift: gift.unwrap_or_default() };
+            context.notify(&gifts.check(context, Lookup::Nothing, Role::Holder, &holders).await?);
+        }
         let contract = context.contract(AIRDROP)?;
         let file = folder.join("proposal.toml");
         if !replace && (Published::exists(&folder) || file.exists()) {

@@ -12,7 +12,6 @@ use mars_client::table::{Mark, Unit};
 use crate::context::Context;
 use crate::failure::Outcome;
 use crate::input::table::TableArgs;
-use crate::submit::terms::Gift;
 
 #[derive(Debug, Subcommand)]
 pub enum Airdrop {
@@ -45,8 +44,10 @@ pub struct Build {
     /// Overwrite the list and the proposal in the folder
     #[arg(long)]
     pub replace: bool,
-    #[command(flatten)]
-    pub gift: Gift,
+    /// Accept this recipient, although it is a burn address or a contract that may credit nobody; repeatable. Without a
+    /// value, accept all
+    #[arg(long, value_name = "ACCOUNT", num_args = 0..=1, require_equals = true)]
+    pub gift: Option<Vec<String>>,
 }
 
 #[derive(Debug, Args)]
