@@ -165,7 +165,10 @@ fn unsafe_spending_gets_a_warning(mars: &Protocol) {
 
     let burn = AccountId::new("mars", &[0; 20]).unwrap();
     mars.draft(&call("xms", &format!("to_coins = {{ amount = '5XMS', recipient = '{burn}' }}")));
-    assert!(fails(mars, 6, "tx gov propose p.toml --from deployer").contains("5 XMS would be lost"));
+    assert!(
+        fails(mars, 6, "tx gov propose p.toml --from deployer")
+            .contains(&format!("the burn address {burn} is lost"))
+    );
 
     let sale = mars.run("tx gov template sell-xms 1000USDM");
     let sale = &sale.as_str().unwrap()[sale.as_str().unwrap().find("[[messages]]").unwrap()..];
