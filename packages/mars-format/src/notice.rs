@@ -106,6 +106,11 @@ pub fn text(mars: &Mars, notice: &Notice) -> String {
             "this repayment will fail before its deadline: by then it costs {}, which is more than it sends",
             usdm(*cost)
         ),
+        Notice::LiquidationWidensRoll => {
+            "this loan may be liquidated in part before the roll executes; the new debt stays the same, and whoever \
+             trades first can then take up to the amount liquidated"
+                .into()
+        }
         Notice::Overpays(found) => overpayment(found),
         Notice::LostInterest { interest, closed } => format!(
             "repaying costs face value while notes do not trade{}; if your loan is safe, waiting can save up to {} of \

@@ -80,6 +80,8 @@ pub enum Notice {
     Allowance(Uint128),
     /// A repayment will cost this many uusdm at its deadline, which is more than it sends.
     ShortAtDeadline(Uint128),
+    /// The loan may be liquidated before it is rolled. The contract only requires that the new notes pay what is left.
+    LiquidationWidensRoll,
     /// A loan that would not be safe.
     Unhealthy {
         asset: Asset,

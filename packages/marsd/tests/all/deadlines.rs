@@ -130,6 +130,10 @@ fn a_distant_deadline_exposes_little_and_says_how_much() {
     );
     assert!(repay(&face).contains("will fail before its deadline"), "{}", repay(&face));
     assert!(!repay("").contains("will fail"));
+
+    assert!(!roll("1d").2.contains("may be liquidated"));
+    go_to(&mars, MATURITY + grace);
+    assert!(roll("1d").2.contains("may be liquidated"));
     chain.stop();
 }
 

@@ -152,6 +152,11 @@ impl Loans<'_> {
         let (least, most) = rolled_notes(&pool, &old, &new, now, deadline);
         plan.check_notes(&[old, new], most.saturating_sub(least), &terms.limits, now).await?;
         plan.notices.extend(lost_interest(&pool, &repaid, now));
+        let owed = self.loan(from, asset.clone(), loan.borrower).await?.loan;
+        let risk = Appraiser::query(self.mars, from).await?.health(&trusted(asset.clone()), owed)?.risk;
+        if risk != Risk::Safe || deadline > late_from(&pool) {
+            plan.notice(Notice::LiquidationWidensRoll);
+        }
         let notes = most.saturating_add(terms.margin(&new));
         let debt = receipt.loan.debt.saturating_add(notes.saturating_sub(new.notes));
         plan.health(to, &trusted(asset.clone()), Loan { debt, ..receipt.loan }).await?;
