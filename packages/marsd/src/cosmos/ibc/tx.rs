@@ -7,6 +7,7 @@ use mars_client::io::json::json_of;
 use mars_client::io::moment::seconds;
 use mars_client::network::names::BRIDGE;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
+use mars_client::recipient::{Recipient, Role};
 use mars_format::figures::utc;
 use mars_types::bridge::{PortResponse, QueryMsg, TransferMsg, TransferReceipt};
 use mars_types::{AssetUnchecked, Simulation, events};
@@ -56,6 +57,8 @@ pub struct Transfer {
 impl Ibc {
     pub async fn run(self, context: &Context) -> Outcome {
         let Self::Transfer(transfer) = self;
+        // A lost receiver matters more than whatever else is wrong, so it is named first.
+        transfer.gift.check(context, &[Recipient::new(Role::Remote, transfer.to.trim())]).await?;
         let draft = async |amount: &str| transfer.draft(context, amount).await;
         submit_spending(context, &transfer.tx.clone().accepting(transfer.gift), &transfer.amount, draft).await
     }

@@ -4,6 +4,7 @@ use std::{fs, panic};
 
 use serde_json::{Value, json};
 
+use super::failed_coin::assert_fails;
 use super::{approve, failed_coin, losses, queue, reserve};
 use crate::bench::Home;
 use crate::keeper::service::Service;
@@ -59,7 +60,7 @@ fn stage_one_survives_bad_days() {
         losses::a_sound_loan_does_not_dilute_the_loss_that_a_lender_accepts,
         losses::every_trade_has_the_price_limit,
         losses::a_redemption_has_the_price_limit_even_with_the_queue,
-        losses::a_redemption_with_fixed_gas_follows_the_pool_while_the_feeders_are_silent,
+        losses::no_redemption_is_drafted_while_the_feeders_are_silent,
         losses::burn_addresses_and_unknown_contracts_need_a_gift,
         xms_sales_leave_minting_open,
         minting_reopens_within_hours_of_a_dip,
@@ -326,7 +327,7 @@ fn the_guardian_is_replaced(mars: &Protocol) {
 
     as_dao(mars, "oracle", &proposed[0]["execute"]["msg"]);
     assert!(problem(mars, "one guardian").contains("oracle: a different guardian"));
-    assert_says(mars, "tx pause-all --from guardian --dry-run", "warning: oracle is left out");
+    assert_fails(mars, 10, "tx pause-all --from guardian --dry-run", "warning: oracle is left out");
     assert_says(mars, "tx gov propose guardian.toml --from deployer", "timelock: 30 days");
     approve(mars, 1);
     pass(mars, "24d", 60_000);

@@ -130,10 +130,9 @@ pub fn a_redemption_has_the_price_limit_even_with_the_queue(mars: &Protocol) {
         let line = format!("tx treasury redeem 1000USDM --from minter{options}");
         needs_its_flag(mars, &line, "more than the maximum of 5 %");
     }
-    // A fixed gas limit does not leave the price of a refused redemption unchecked.
     let beyond_budget =
         "tx treasury redeem 2000000USDM --min-out 1XMS --gas 900000 --generate-only --from minter";
-    assert_says(mars, beyond_budget, "raises your minimum");
+    assert_eq!(mars.home.error(6, &beyond_budget.split(' ').collect::<Vec<_>>())["code"], "day_budget");
     let queued = "tx treasury redeem 1000USDM --queue --min-out 1000000XMS --gas 900000 --from minter";
     assert_eq!(mars.home.error(6, &queued.split(' ').collect::<Vec<_>>())["code"], "min_out");
     let line = "tx treasury redeem 2000000USDM --queue --min-out 1XMS --from minter";
@@ -143,15 +142,11 @@ pub fn a_redemption_has_the_price_limit_even_with_the_queue(mars: &Protocol) {
     mars.run("tx treasury exit 1000USDM --from minter");
 }
 
-pub fn a_redemption_with_fixed_gas_follows_the_pool_while_the_feeders_are_silent(mars: &Protocol) {
+pub fn no_redemption_is_drafted_while_the_feeders_are_silent(mars: &Protocol) {
     mars.run("tx swap sell 800000XMS USDC --max-loss 20 --from deployer");
     mars.run("dev mine 2 --step 1h");
-    let said =
-        mars.text("tx treasury redeem 1000USDM --min-out 1XMS --gas 900000 --generate-only --from minter");
-    let minimum = said.split_once("raises your minimum to ").unwrap().1.split_once(" XMS").unwrap().0;
-    let minimum: f64 = minimum.replace(',', "").parse().unwrap();
-    // The feeders' last price of $0.25 would allow 3,781 XMS.
-    assert!(minimum > 4_500.0, "{said}");
+    let line = "tx treasury redeem 1000USDM --min-out 1XMS --gas 900000 --generate-only --from minter";
+    assert_eq!(mars.home.error(6, &line.split(' ').collect::<Vec<_>>())["code"], "no_price");
 }
 
 pub fn burn_addresses_and_unknown_contracts_need_a_gift(mars: &Protocol) {
