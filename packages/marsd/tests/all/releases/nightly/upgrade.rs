@@ -5,6 +5,7 @@ use std::fs;
 use mars_client::proposal::{Action, Proposal};
 use serde_json::{Value, json};
 
+use crate::production::failed_coin::assert_fails;
 use crate::protocol::{DAY, Protocol};
 use crate::releases::open;
 use crate::releases::upgrade::{
@@ -97,7 +98,7 @@ fn upgrade(release: &str) {
 
     // On the fourth day, the release would have been in its cooldown.
     mars.run("dev mine 2 --step 4d");
-    mars.run("tx pause-all --from guardian");
+    assert_fails(&mars, 10, "tx pause-all --from guardian", "staking XMS: not paused");
     let renewed = pause_ends(&mars);
     assert!(renewed.iter().all(|end| *end == renewed[0] && *end > promised + 18 * DAY), "{renewed:?}");
     mars.run("tx unpause-all --from guardian");
