@@ -15,7 +15,7 @@ export type Payment = { hash: string; unpaid: bigint };
 /** One end of a route. */
 export interface End {
   readonly name: string;
-  /** The transfers that a transaction sent to the other end. Undefined if this chain has no such transaction. */
+  /** The transfers that a transaction sent to the other end. Undefined if the node's index lacks it. */
   dispatchesIn(hash: string): Promise<Dispatch[] | undefined>;
   locationsOf(validators: readonly Address[]): Promise<Locations>;
   hasDelivered(message: TransferMessage): Promise<boolean>;
@@ -42,7 +42,10 @@ export async function findTransfers(hash: string, one: End, other: End): Promise
     if (dispatches.length > 0) return dispatches.map((dispatch) => ({ ...dispatch, from, to }));
     throw new Failure("not_found", `This transaction on ${from.name} sent no USDM to ${to.name}.`);
   }
-  throw new Failure("not_found", `Neither ${one.name} nor ${other.name} has the transaction ${hash}.`);
+  throw new Failure(
+    "not_found",
+    `The nodes of ${one.name} and ${other.name} do not list ${hash}. An index can be incomplete, so try other nodes before you send the transfer again.`,
+  );
 }
 
 /** Delivers a transfer, or its next installment. Returns undefined if it has already arrived. */

@@ -1,4 +1,4 @@
-import { findEvents, type Mars, NodeError, type Transaction } from "mars-sdk";
+import { findEvents, type Mars, NodeError, type Transaction, usedItsSequence } from "mars-sdk";
 import {
   localWord,
   type RemoteRoute,
@@ -10,6 +10,7 @@ import {
 import type { Sender } from "mars-sdk/signing";
 import { type Address, type Hex, isHash } from "viem";
 import type { End } from "./deliver.ts";
+import { Failure } from "./errors.ts";
 import { bare, prefixed } from "./hex.ts";
 
 /** A route's end on Mars, where one contract plays every role. */
@@ -32,6 +33,12 @@ export class MarsEnd implements End {
     if (!isHash(hash)) return undefined;
     const found = await findTransaction(this.mars, hash);
     if (found === undefined) return undefined;
+    if (!usedItsSequence(found.tx_result)) {
+      throw new Failure(
+        "unreadable",
+        `The Mars node lists only a copy of ${hash} that failed without a fee, in block ${found.height}. An earlier block may have its success, so do not send the transfer again.`,
+      );
+    }
     const tree = prefixed(localWord(this.contract));
     return (
       sentMessages(this.mars.network, found.tx_result.events)

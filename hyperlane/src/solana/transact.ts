@@ -25,6 +25,11 @@ export type TransactOptions = {
 
 /** Three minutes. A transaction expires after about one. */
 const LOOKS = 90;
+/**
+ * To refuse repetitions, every node remembers the transactions of its last 300 final blocks. That covers a transaction's
+ * 150 valid blocks for 150 more, less a margin. After that it consults an index, which may be incomplete.
+ */
+const REMEMBERED = 120n;
 const MICRO = 1_000_000n;
 /** In microlamports per compute unit. It keeps the priority fee within 0.0014 SOL, whatever the node says. */
 const MAX_PRICE = MICRO;
@@ -140,7 +145,11 @@ async function broadcast(
       pending = value[0] !== null;
       seen ||= pending;
       // A provider's nodes take turns, and one that lags may not know the transaction yet.
-      if (late && !seen && context.slot >= final.absoluteSlot) return "expired";
+      if (!late || seen || context.slot < final.absoluteSlot) continue;
+      // A slot has at most one block.
+      const newest = final.blockHeight + context.slot - final.absoluteSlot;
+      if (newest <= lastValidHeight + REMEMBERED) return "expired";
+      problem = "It has expired, but the node's index may lack it.";
     } catch (error) {
       note(error);
     }

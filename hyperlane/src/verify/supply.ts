@@ -96,8 +96,19 @@ export async function checkSupply(
   const delivered = sum(transfers.filter(({ message_id }) => processed.has(message_id)));
   const forgedMints = excess(mints.total, delivered);
 
+  checkForgeries(context, { forgedPayments, forgedMints, refilled, unlisted });
+  return { arrived };
+}
+
+/** In uusdm. `unlisted` is what the Mars node's index lacks, and may explain mints that seem forged. */
+type Findings = Record<"forgedPayments" | "forgedMints" | "refilled" | "unlisted", bigint>;
+
+export function checkForgeries(
+  { report, usdm }: Pick<Context, "report" | "usdm">,
+  { forgedPayments, forgedMints, refilled, unlisted }: Findings,
+): void {
   const forged = forgedPayments + forgedMints;
-  if (forged > refilled && unlisted > 0n) {
+  if (unlisted > 0n && (forged > refilled || forgedMints > 0n)) {
     const gap = `The Mars node's index lacks transfers or refills of ${usdm(unlisted)}.`;
     const least = excess(forged, refilled + unlisted);
     demand(least === 0n, `At least ${usdm(least)} has been forged and not refilled. ${gap}`);
@@ -106,5 +117,4 @@ export async function checkSupply(
   const theft = `Mars has paid ${usdm(forgedPayments)} without a burn, and the token has minted ${usdm(forgedMints)} without a transfer.`;
   demand(forged <= refilled, `${theft} Refills cover ${usdm(refilled)}.`);
   if (forged > 0n) report.ask(`${theft} Refills cover that, but have the keys that signed it been replaced?`);
-  return { arrived };
 }

@@ -32,7 +32,7 @@ export function commands(world: World): void {
     assert.equal(await tool(world, line), "5 USDM to ethereum: already delivered\n");
     await assert.rejects(
       tool(world, `deliver ${zeroHash} --key-file evm.key`),
-      /Neither ethereum nor Mars has/,
+      /nodes of ethereum and Mars do not list/,
     );
   });
 

@@ -76,6 +76,9 @@ it("calls a retry safe only once the final chain has passed the transaction's li
     { ...LATE, getSignatureStatuses: [at([null], SLOT - 1)] },
     { ...LATE, getSignatureStatuses: [status("confirmed"), UNKNOWN] },
     { ...LATE, getSignatureStatuses: [HANG_UP] },
+    // Only an index could still list it.
+    { getEpochInfo: [{ absoluteSlot: SLOT, blockHeight: LAST_VALID + 151 }] },
+    { ...LATE, getSignatureStatuses: [at([null], SLOT + 150)] },
   ]) {
     const signed: string[] = [];
     const { send } = await node(test, script);
