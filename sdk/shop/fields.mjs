@@ -1,20 +1,16 @@
-// The fields of a request for an order. Earlier releases ignored a body and unknown fields, so those only cause warnings.
+// The fields of a request, from its URL and its body. Nothing is ignored: an order that lost its id would get a second
+// invoice when it is repeated.
 
 import { parseJson } from "mars-sdk";
 import { BadRequest } from "./errors.mjs";
 
 /** @import { IncomingMessage } from "node:http" */
-/** @import { Fields } from "./routes.mjs" */
+/** @typedef {Record<string, string | undefined>} Fields */
+/** @typedef {[name: string, value: string | null]} Entry */
 
-const KNOWN = ["usdm", "amount", "currency", "rate", "id", "description", "return_url", "reference"];
 const MAX_BODY = 16_384; // bytes, as Node.js allows for a URL
-const JSON_STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*"|(-?\d[\d.e+-]*)/gis;
-
-/**
- * The first value counts, so a customer's text that was not encoded cannot replace the amount before it.
- * @type {(params: URLSearchParams) => Fields}
- */
-export const fieldsOf = (params) => Object.fromEntries([...params].reverse());
+/** A member of a valid JSON object, with its value if that is a string, a number or null. */
+const JSON_MEMBER = /[{,]\s*("(?:[^"\\]|\\.)*")\s*:\s*(?:("(?:[^"\\]|\\.)*"|null)|(-?\d[\d.e+-]*))?\s*/gisy;
 
 /** @param {IncomingMessage} request */
 async function readBody(request) {
@@ -25,46 +21,56 @@ async function readBody(request) {
     if (size <= MAX_BODY) chunks.push(chunk);
   }
   if (size > MAX_BODY) throw new BadRequest(`the body has ${size} bytes; the maximum is ${MAX_BODY}`);
-  return Buffer.concat(chunks).toString().trim();
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(Buffer.concat(chunks)).trim();
+  } catch {
+    throw new BadRequest("the body is not text in UTF-8");
+  }
 }
 
-/** @type {(text: string) => Fields} */
-function jsonFields(text) {
+/**
+ * A parser would drop all but one value of a repeated name. It would also take 25.500 for 25.5, and round a long id.
+ * @type {(text: string) => Entry[]}
+ */
+function jsonEntries(text) {
   try {
     parseJson(text);
   } catch (error) {
     throw new BadRequest(`the body is not valid JSON: ${/** @type {Error} */ (error).message}`);
   }
-  // Numbers stay as they were written. Otherwise 25.500 would pass for 25.5, and a long id would lose digits.
-  const quoted = text.replace(JSON_STRING_OR_NUMBER, (all, number) => (number ? `"${number}"` : all));
-  const entries = Object.entries(/** @type {Fields} */ (parseJson(quoted))).filter(
-    ([, value]) => value !== null,
-  );
-  const [wrong] = entries.find(([name, value]) => KNOWN.includes(name) && typeof value !== "string") ?? [];
-  if (wrong) throw new BadRequest(`${wrong} is a string or a number`);
-  return Object.fromEntries(entries);
+  return Array.from(text.matchAll(JSON_MEMBER), ([, name = "", value, number]) => {
+    if (!value && !number) throw new BadRequest(`the field ${name} is neither a string nor a number`);
+    return [JSON.parse(name), value ? JSON.parse(value) : number];
+  });
 }
 
 /**
  * The content type says little: curl calls every body a form.
- * @type {(body: string) => Fields}
+ * @type {(body: string) => Entry[]}
  */
-function parseBody(body) {
-  if (body.startsWith("{")) return jsonFields(body);
-  if (/^($|\w[^\s=]*=)/.test(body)) return fieldsOf(new URLSearchParams(body));
+function bodyEntries(body) {
+  if (body.startsWith("{")) return jsonEntries(body);
+  if (/^($|\w[^\s=]*=)/.test(body)) return [...new URLSearchParams(body)];
   throw new BadRequest("the body is neither a JSON object nor a URL-encoded form");
 }
 
-/** @type {(query: Fields, request: IncomingMessage) => Promise<{ fields: Fields, warnings: string[] }>} */
-export async function orderFields(query, request) {
-  const hasPrice = Boolean(query.usdm || query.amount);
-  const filled = Object.fromEntries(Object.entries(query).filter(([, value]) => value));
-  const fields = hasPrice ? query : { ...parseBody(await readBody(request)), ...filled };
-  const warnings = Object.keys(fields)
-    .filter((name) => !KNOWN.includes(name))
-    .map((name) => `the field ${JSON.stringify(name)} was ignored; an order has ${KNOWN.join(", ")}`);
-  const { "content-length": length, "transfer-encoding": chunked } = request.headers;
-  if (hasPrice && (Number(length) > 0 || chunked))
-    warnings.push("the body was ignored, because the URL has the price");
-  return { fields, warnings };
+/**
+ * Refuses a field that is not `known`, or that has two values. Null is no value, and an empty one yields to another.
+ * @type {(request: IncomingMessage, known: string[]) => Promise<Fields>}
+ */
+export async function readFields(request, known) {
+  const { url = "" } = request;
+  if (url.includes("#")) throw new BadRequest("the URL has a #, which hides what follows; write it as %23");
+  const entries = [...new URL(url, "http://shop").searchParams, ...bodyEntries(await readBody(request))];
+  /** @type {Fields} */
+  const fields = {};
+  for (const [name, value] of entries) {
+    const [field, earlier] = [`the field ${JSON.stringify(name)}`, fields[name]];
+    if (!known.includes(name))
+      throw new BadRequest(`${field} is unknown; this request takes ${known.join(", ") || "none"}`);
+    if (earlier && value && earlier !== value)
+      throw new BadRequest(`${field} is both ${JSON.stringify(earlier)} and ${JSON.stringify(value)}`);
+    if (!earlier && value !== null) fields[name] = value;
+  }
+  return fields;
 }

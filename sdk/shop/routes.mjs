@@ -3,11 +3,14 @@
 import { CheckoutError, InvalidPeriod, statementFile } from "mars-sdk";
 import { refusalOf } from "./admission.mjs";
 import { BadRequest, Conflict } from "./errors.mjs";
-import { fieldsOf, orderFields } from "./fields.mjs";
+import { readFields } from "./fields.mjs";
 
+/** @import { IncomingMessage } from "node:http" */
 /** @typedef {ReturnType<typeof import("./shop.mjs").openShop>} Shop */
-/** @typedef {Record<string, string | undefined>} Fields */
 /** @typedef {{ status: number, headers: Record<string, string>, body: string }} Reply */
+
+const ORDER_FIELDS = ["usdm", "amount", "currency", "rate", "id", "description", "return_url", "reference"];
+const STATEMENT_FIELDS = ["period", "time_zone", "format"];
 
 /** @type {(status: number, value: object) => Reply} */
 const json = (status, value) => ({
@@ -16,14 +19,15 @@ const json = (status, value) => ({
   body: JSON.stringify(value),
 });
 
-/** @type {(shop: Shop, request: Awaited<ReturnType<typeof orderFields>>) => Promise<Reply>} */
-async function createOrder(shop, { fields, warnings }) {
-  const { isNew, ...order } = await shop.order(fields).catch((error) => {
-    // A misspelled field may be the cause.
-    throw error instanceof BadRequest ? new BadRequest([error.message, ...warnings].join("; ")) : error;
-  });
-  for (const warning of warnings) console.error(`order ${order.id}: ${warning}`);
-  return json(isNew ? 201 : 200, warnings.length > 0 ? { ...order, warnings } : order);
+/** @type {(shop: Shop, request: IncomingMessage) => Promise<Reply>} */
+async function createOrder(shop, request) {
+  const fields = await readFields(request, ORDER_FIELDS);
+  // Both callers expect a repeated order to get the same invoice.
+  if (fields.id === "") throw new BadRequest('the field "id" is empty; leave it out to get a random id');
+  if (!fields.id && "idempotency-key" in request.headers)
+    throw new BadRequest('the header Idempotency-Key does not identify an order; give the field "id"');
+  const { isNew, ...order } = await shop.order(fields);
+  return json(isNew ? 201 : 200, order);
 }
 
 function refuseChange() {
@@ -33,10 +37,17 @@ function refuseChange() {
   return { ...reply, headers: { ...reply.headers, allow: "GET" } };
 }
 
-/** @type {(shop: Shop, fields: Fields) => Promise<Reply>} */
-async function exportStatement(shop, { period = "", time_zone, format = "csv", ...others }) {
-  const [unknown] = Object.keys(others);
-  if (unknown !== undefined) throw new BadRequest(`"${unknown}" is not period, time_zone or format`);
+/** @type {(shop: Shop, request: IncomingMessage, id: string) => Promise<Reply>} */
+async function showOrder(shop, request, id) {
+  if (shop.find(id) && ["DELETE", "PUT", "PATCH"].includes(request.method ?? "")) return refuseChange();
+  await readFields(request, []);
+  const order = shop.find(id);
+  return order ? json(200, order) : json(404, { error: "there is no such order" });
+}
+
+/** @type {(shop: Shop, request: IncomingMessage) => Promise<Reply>} */
+async function exportStatement(shop, request) {
+  const { period = "", time_zone, format = "csv" } = await readFields(request, STATEMENT_FIELDS);
   if (format !== "csv" && format !== "excel" && format !== "json")
     throw new BadRequest(`format is csv, excel or json, not "${format}"`);
   const statement = await shop.statement(period, time_zone);
@@ -57,21 +68,21 @@ const isCallersFault = (error) =>
 
 /**
  * `POST /orders?usdm=12.5`, `GET /orders/ID` and `GET /statement?period=2026-01`.
- * @type {(shop: Shop, request: import("node:http").IncomingMessage) => Promise<Reply>}
+ * @type {(shop: Shop, request: IncomingMessage) => Promise<Reply>}
  */
 export async function answer(shop, request) {
   const refusal = refusalOf(request.headers);
   if (refusal !== undefined) return json(403, { error: refusal });
   const { method = "", url = "" } = request;
   try {
-    const { pathname, searchParams } = new URL(url, "http://shop");
-    const fields = fieldsOf(searchParams);
-    if (method === "POST" && pathname === "/orders")
-      return await createOrder(shop, await orderFields(fields, request));
-    if (pathname === "/statement") return await exportStatement(shop, fields);
-    const order = shop.find(pathname.replace("/orders/", ""));
-    if (order && ["DELETE", "PUT", "PATCH"].includes(method)) return refuseChange();
-    return order ? json(200, order) : json(404, { error: "there is no such order" });
+    const { pathname } = new URL(url, "http://shop");
+    if (method === "POST" && pathname === "/orders") return await createOrder(shop, request);
+    if (pathname === "/statement") return await exportStatement(shop, request);
+    if (pathname.startsWith("/orders/"))
+      return await showOrder(shop, request, pathname.slice("/orders/".length));
+    return json(404, {
+      error: `${method} ${pathname} is not POST /orders, GET /orders/ID or GET /statement`,
+    });
   } catch (error) {
     if (error instanceof Conflict) return json(409, { error: error.message, reason: error.reason });
     return json(isCallersFault(error) ? 400 : 502, { error: /** @type {Error} */ (error).message });

@@ -6,7 +6,7 @@ import { DETAILS_MARK, issueInvoice, readStatement } from "mars-sdk";
 import { BadRequest, Conflict } from "./errors.mjs";
 import { difference, termsOf } from "./terms.mjs";
 
-/** @import { Fields } from "./routes.mjs" */
+/** @import { Fields } from "./fields.mjs" */
 /** @typedef {{ isNew: boolean, id: string, link: string, usdm: string, expiry?: number, paid: boolean }} Placed */
 
 const EXPIRES_AFTER = 900; // seconds

@@ -4,7 +4,7 @@ import { formatUnits, parseUnits, plainPrice, tidyDetails, usdmOf } from "mars-s
 import { BadRequest } from "./errors.mjs";
 
 /** @import { InvoiceDetails, Rate } from "mars-sdk" */
-/** @import { Fields } from "./routes.mjs" */
+/** @import { Fields } from "./fields.mjs" */
 /** @typedef {InvoiceDetails & { usdm: string }} Terms */
 /** @typedef {(currency: string) => Promise<Rate | undefined> | Rate | undefined} RateOf */
 

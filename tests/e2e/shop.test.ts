@@ -251,7 +251,10 @@ test("a request that cannot be served says why", async (t) => {
     ["orders?usdm=5&amount=85&currency=MXN&rate=17", /either usdm, or amount/],
     ["orders?usdm=5&return_url=javascript:1", /must start with https/],
     ["statement?period=January", /is not a period/],
-    ["statement?period=2026&timezone=Asia/Tokyo", /is not period, time_zone or format/],
+    [
+      "statement?period=2026&timezone=Asia/Tokyo",
+      /timezone.* is unknown; this request takes period, time_zone/,
+    ],
   ] as const) {
     const response = await fetch(`${shop.url}/${request}`, {
       method: request.startsWith("orders") ? "POST" : "GET",

@@ -13,7 +13,7 @@ const statementOf = async ({ url }: TestShop) => (await fetch(`${url}/statement?
 
 test("an open order whose id is taken gets no payment and no refund, and expires", async () => {
   const shop = await runningShop();
-  const order = (id: string) => shop.order(`id=${id}&usdm=40&reference=mine`);
+  const order = (id: string) => shop.order(`${id && `id=${id}&`}usdm=40&reference=mine`);
   const [chosen, generated, twin] = [await order("1001"), await order(""), await order("1002")];
   await shop.start();
   shop.pay(chosen, OTHER_KEY);
@@ -59,7 +59,7 @@ test("an order is settled by the key that signed it, even if that was replaced s
 
 test("a stored payment without a key counts by its amount and time", async () => {
   const shop = await runningShop();
-  const orders = await Promise.all(["", "1"].map((id) => shop.order(`usdm=1&id=${id}`)));
+  const orders = await Promise.all(["usdm=1", "usdm=1&id=1"].map((query) => shop.order(query)));
   for (const { id, usdm } of orders) shop.pay({ id, usdm });
   for (const { id } of orders) await shop.hears(id, "order.paid");
 });
