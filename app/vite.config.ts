@@ -45,6 +45,9 @@ const INVOICE_PAGE = /app\/src\/pages\/pay\.tsx$/;
 const PORTFOLIO = /app\/src\/pages\/portfolio\.tsx$/;
 /** The first pages warn of an escrow, and must not load the trade page's form for it. */
 const ESCROWS = /app\/src\/features\/treasury\/use-escrows\.ts$/;
+/** A wallet's first page words errors, watches freezes and prices fees, and must not load the forms for that. */
+const BESIDE_FORMS =
+  /app\/src\/(actions\/exchange\.ts|features\/(figures\/error-note\.tsx|treasury\/use-freezes\.ts))$|sdk\/dist\/fees\./;
 /** The check of recipients and its table pack better as one file. */
 const RECIPIENTS = /sdk\/dist\/(recipient\/(check|walk)|schema\/recipients)\./;
 
@@ -97,6 +100,7 @@ export default defineConfig({
                   : null,
               test: (id) => SOURCES.test(id) || SHARED.test(id),
             },
+            { name: "beside-forms", test: BESIDE_FORMS },
             {
               name: (id, graph) =>
                 isUsedBy(TRADE_PAGE, id, graph) && isUsedBy(INVOICE_PAGE, id, graph) ? "forms" : null,
