@@ -51,17 +51,14 @@ test("liquidity is added and staked with one signature, and removed with another
   await sees(page, /You removed liquidity from pool 2: [\d.]+ USD[CM] and [\d.]+ USD[CM]/);
 });
 
-// A new tab has an empty sessionStorage, and another tab clears the entry in localStorage once it sees the outcome.
+// A new tab has an empty sessionStorage, and a full localStorage takes no entry.
 test.each(["sessionStorage", "localStorage"])("a transaction is followed without %s", async (storage) => {
   const { chain } = stage();
   await chain.dev("setAutomine", { on: false });
   const page = await stage().open("/mint?pay=100USDC");
   await sign(page, "Mint 100 USDM");
   await atStep(page, "Wait for a block");
-  // Another tab sees an outcome only after the broadcast, and from then on no tab repeats that.
-  const waiting = async () => JSON.stringify(await chain.dev("mempool"));
-  if (storage === "localStorage") await expect.poll(waiting).toMatch(/[0-9A-F]{64}/i);
-  await page.evaluate(`${storage}.removeItem("mars.pending.mars-local-1")`);
+  await page.evaluate(`${storage}.clear()`);
   await page.reload();
   await atStep(page, "Wait for a block");
   // One block may not do: the reload can cancel the broadcast, which the app then repeats.

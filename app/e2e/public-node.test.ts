@@ -54,5 +54,8 @@ test("a transaction that is outbid gets a higher fee on request, also after a re
   await page.getByRole("button", { name: /^Raise the fee to / }).click();
   await sees(page, "You minted 9 USDM");
   expect(sent.size).toBe(2);
-  expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toContain("mars.pending");
+  await page.reload();
+  await type(page, "You pay", "1");
+  await page.getByRole("button", { name: "Mint 1 USDM" }).click({ trial: true });
+  expect(await page.getByText("an earlier transaction").count()).toBe(0);
 });

@@ -43,8 +43,8 @@ test("a reload while the wallet is open sends nothing", async () => {
   await sign(page, "Mint 100 USDM");
   await atStep(page, "Confirm in your wallet");
   await page.reload();
-  await page.getByRole("button", { name: "Mint 100 USDM" }).waitFor();
-  expect(await page.evaluate(() => localStorage.getItem("mars.pending.mars-local-1"))).toBeNull();
+  await page.getByRole("button", { name: "Mint 100 USDM" }).click({ trial: true });
+  expect(await page.evaluate(() => Object.values(localStorage).join())).not.toContain('"signed"');
 });
 
 test("whoever redeems behind a queue joins it", async () => {

@@ -9,6 +9,7 @@ import { marsChain, network as routed } from "../../sdk/test/hyperlane";
 import { OldWalletWarning } from "./features/account/old-wallet-warning";
 import { ShowToken } from "./features/account/show-token";
 import { PaidPrice } from "./features/activity/shop-payment";
+import { TransactionStatus } from "./features/forms/transaction-status";
 import { ReturnList } from "./features/hyperlane/return-list";
 import { useReturns } from "./features/hyperlane/use-returns";
 import { storedSales } from "./features/payments/sales";
@@ -23,10 +24,12 @@ import { Footer, Provenance } from "./shell/footer";
 import { RestoredNotice } from "./shell/restored-notice";
 import { type App, AppContext } from "./state/hooks";
 import { deviceStore, tabStore } from "./state/storage";
+import { fakeLocks } from "./test/locks";
 import { network } from "./test/network";
 import { connectTo } from "./test/node";
 import { ADDRESS } from "./test/passkey";
 import { markupOf, textOf } from "./test/render";
+import { emptyStorage } from "./test/storage";
 import first from "./test/stored/0.16.0.json";
 import addedIn18 from "./test/stored/0.18.0.json";
 import addedIn19 from "./test/stored/0.19.0.json";
@@ -34,6 +37,7 @@ import addedIn20 from "./test/stored/0.20.0.json";
 import addedIn21 from "./test/stored/0.21.0.json";
 import addedIn22 from "./test/stored/0.22.0.json";
 import addedIn23 from "./test/stored/0.23.0.json";
+import addedIn24 from "./test/stored/0.24.0.json";
 import { WalletLink } from "./wallet/link";
 import { isSuccessor, relatedWallets } from "./wallet/passkey/succession";
 import { passkeyWallet } from "./wallet/passkey/wallet";
@@ -47,15 +51,6 @@ const NOW = 1_800_000_000;
 const YOU = "mars1you";
 const scene = { answers: {}, now: NOW, address: YOU, listsTokens: true };
 
-function emptyStorage() {
-  const items = new Map<string, string>();
-  return {
-    getItem: (name: string) => items.get(name) ?? null,
-    setItem: (name: string, value: string) => items.set(name, value),
-    removeItem: (name: string) => items.delete(name),
-  };
-}
-
 function shopThatPays(payout: string) {
   const details = { name: "Mars Cafe", owner: YOU, payout, keys: [] };
   const merchant = { merchant: 1, details, payments: 0, paid: "0", refunded: "0" };
@@ -64,6 +59,7 @@ function shopThatPays(payout: string) {
 
 /** A later file has only the entries that are new or have a new format, and lies over the first. */
 function restore(later?: Stored): void {
+  for (const name of ["addEventListener", "removeEventListener"]) vi.stubGlobal(name, () => undefined);
   for (const [name, store] of [
     ["localStorage", deviceStore],
     ["sessionStorage", tabStore],
@@ -73,6 +69,14 @@ function restore(later?: Stored): void {
     for (const [key, value] of Object.entries({ ...first[name], ...later?.[name] }))
       store.setItem(key, value);
   }
+}
+
+const INCLUDED = { height: "11", tx_result: { code: 0, events: [] } };
+
+function openTransactions(node: Parameters<typeof connectTo>[0]): Transactions {
+  vi.useFakeTimers({ now: NOW * 1000, toFake: ["Date"] });
+  vi.stubGlobal("navigator", { locks: fakeLocks() });
+  return new Transactions(network, connectTo(node), { wallet: { state: "idle" } } as WalletLink);
 }
 
 afterEach(() => {
@@ -132,19 +136,10 @@ describe("0.16.0", () => {
   });
 
   test("the transactions that were on their way", async () => {
-    for (const name of ["addEventListener", "removeEventListener"]) vi.stubGlobal(name, () => undefined);
-    vi.useFakeTimers({ now: NOW * 1000, toFake: ["Date"] });
-    const live = connectTo({ tx: () => ({ height: "11", tx_result: { code: 0, events: [] } }) });
-    const transactions = new Transactions(network, live, { wallet: { state: "idle" } } as WalletLink);
-    const finished = new Promise<void>((resolve) =>
-      transactions.watch(() => {
-        if ([...transactions.all().values()].every(({ stage }) => stage !== "waiting")) resolve();
-      }),
-    );
+    const transactions = openTransactions({ tx: () => INCLUDED });
     expect([...transactions.all().keys()]).toEqual([`${YOU} mint`, `${YOU} swap`]);
-    await finished;
-    expect(transactions.progress("mint")).toMatchObject({ stage: "done", hash: "AA11", height: 11 });
-    expect(transactions.progress("swap")).toMatchObject({ stage: "done", hash: "BB22", height: 11 });
+    await expect.poll(() => transactions.progress("mint")).toMatchObject({ stage: "done", hash: "AA11" });
+    await expect.poll(() => transactions.progress("swap")).toMatchObject({ stage: "done", hash: "BB22" });
   });
 });
 
@@ -178,14 +173,11 @@ describe("0.18.0", () => {
   });
 
   test("a transaction whose fee another tab has raised", async () => {
-    const live = connectTo({ tx: () => ({ height: "11", tx_result: { code: 0, events: [] } }) });
-    const transactions = new Transactions(network, live, { wallet: { state: "idle" } } as WalletLink);
+    const transactions = openTransactions({ tx: () => INCLUDED });
     const [cheap, raised] = [/^B92424BF/, /^8A08EB43/].map((hash) => expect.stringMatching(hash));
-    expect([...transactions.all()]).toEqual([
-      [expect.stringMatching(/ar94c send$/), { stage: "waiting", hashes: [cheap, raised], resumed: true }],
-    ]);
-    await new Promise<void>((resolve) => transactions.watch(resolve));
-    expect(transactions.progress("send")).toMatchObject({ stage: "done", hash: raised, height: 11 });
+    const step = () => transactions.progress("send");
+    expect(step()).toMatchObject({ stage: "waiting", hashes: [cheap, raised], resumed: true });
+    await expect.poll(step).toMatchObject({ stage: "done", hash: raised, height: 11 });
   });
 });
 
@@ -266,9 +258,8 @@ describe("0.21.0", () => {
     const watch = () => nothing;
     const transactions = {
       watch,
-      watchOtherTabs: watch,
+      observe: watch,
       progress: () => done,
-      adopt: nothing,
       clear: nothing,
     };
     const app = { network, live: connectTo({}), link: { watch }, transactions };
@@ -307,24 +298,29 @@ test("0.22.0: a wallet that took over from a doubted passkey is a successor, and
   expect([isSuccessor(address), relatedWallets("predecessor", address)]).toEqual([true, []]);
 });
 
-test("0.23.0: a transaction keeps its form's input, and is not dropped once another tab has seen it in a block", async () => {
+test("0.23.0: a transaction keeps its form's input, and is followed in each visit until its outcome", async () => {
   restore(addedIn23);
-  for (const name of ["addEventListener", "removeEventListener"]) vi.stubGlobal(name, () => undefined);
-  vi.useFakeTimers({ now: NOW * 1000, toFake: ["Date"] });
-  sessionStorage.removeItem("mars.pending.mars-test-1");
-  const node = { tx: vi.fn() };
-  const transactions = new Transactions(network, connectTo(node), {
-    wallet: { state: "idle" },
-  } as WalletLink);
-  const step = () => transactions.progress("swap");
   const origin = { input: "pay 9000000 native:uusdc cw20:mars1usdm ", resumed: true };
-  await expect.poll(step).toMatchObject({ late: true, ...origin });
+  const node = { tx: vi.fn() };
+  const visits = [openTransactions(node), openTransactions(node)];
+  for (const visit of visits)
+    await expect
+      .poll(() => visit.progress("swap"))
+      .toMatchObject({ hashes: ["CC33"], late: true, ...origin });
+  node.tx.mockReturnValue(INCLUDED);
+  for (const visit of visits)
+    await expect.poll(() => visit.progress("swap")).toMatchObject({ stage: "done", hash: "CC33", ...origin });
+  expect(openTransactions(node).progress("swap")).toBeUndefined();
+  expect(Object.keys(localStorage).join()).not.toMatch(/mars.(pending|included)/);
+});
 
-  // The other tab closes it, and this one has no time left to look for a transaction that is not noted.
-  const timeout = vi.spyOn(AbortSignal, "timeout").mockReturnValue(AbortSignal.abort());
-  deviceStore.setItem("mars.pending.mars-test-1", "[]");
-  await expect.poll(step).toEqual({ stage: "waiting", hashes: ["CC33"], ...origin });
-  node.tx.mockReturnValue({ height: "11", tx_result: { code: 0, events: [] } });
-  await expect.poll(step).toMatchObject({ stage: "done", hash: "CC33", ...origin });
-  timeout.mockRestore();
+test("0.24.0: a transaction keeps its amount, and a reloaded tab gets the outcome that another has seen", async () => {
+  restore(addedIn24);
+  const transactions = openTransactions({ tx: () => INCLUDED });
+  expect(transactions.progress("stake")).toMatchObject({ stage: "done", hash: "FF66", height: 12 });
+  const step = transactions.progress("send");
+  expect(step && textOf(<TransactionStatus step={step} />, scene)).toMatch(
+    /Amount: 8 USDC .* Do not send it again. EE55/,
+  );
+  await expect.poll(() => transactions.progress("send")).toMatchObject({ stage: "done", hash: "EE55" });
 });

@@ -111,10 +111,10 @@ test("another tab's payment closes a review, is labeled, and empties only a form
   const released = new Promise<void>((resolve) => (release = resolve));
   await third.route(/assets\/send-[^/]*\.js/, (route) => released.then(() => route.continue()));
   await third.goto(url, { waitUntil: "commit" });
-  await third.waitForRequest((request) => request.postData()?.includes('"method":"tx"') ?? false);
-  const found = third.waitForResponse(async (response) => (await response.text()).includes('"tx_result"'));
+  const known = () => third.evaluate(() => Object.values(sessionStorage).join());
+  await expect.poll(known).toContain('"signed"');
   await context.unrouteAll();
-  await found;
+  await expect.poll(known).toContain('"outcome"');
   release();
   await sees(third, "You sent 7 USDC");
   await expect.poll(() => third.getByLabel("You send", { exact: true }).inputValue()).toBe("");

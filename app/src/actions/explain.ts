@@ -125,6 +125,10 @@ const FAILURES: Record<FailureCode, [problem: string, advice?: string]> = {
   offline: [t("There is no connection.")],
   "wrong chain": [t("The node runs another chain.")],
   "account changed": [t("Your wallet has switched to another account.")],
+  "other tab": [
+    t("Another tab was using this form."),
+    t("Nothing was sent from this tab. Check the other one before you try again."),
+  ],
   expired: [t("The transaction expired before it reached a block.")],
   busy: [t("An earlier transaction of yours is still waiting for its block.")],
   "fee too low": [t("The node asks for a higher network fee.")],

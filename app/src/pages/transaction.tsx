@@ -31,8 +31,9 @@ export default function Page() {
     return { ...found, time: await blockTime(live, Number(found.height)) };
   };
   const answer = useLoad(["transaction", hash], valid ? read : undefined);
+  const detail = t("It may still have gone through, because a node's index can lag or have gaps.");
   const missing = (
-    <Missing title={t("This node does not know the transaction")} href="/activity">
+    <Missing title={t("This node does not know the transaction")} detail={valid && detail} href="/activity">
       {t("Activity")}
     </Missing>
   );

@@ -133,11 +133,7 @@ export function useProgress(place: string): Progress | undefined {
   const { transactions } = useApp();
   // Another account has another progress.
   useWallet();
-  useEffect(() => {
-    const adopt = () => transactions.adopt(place);
-    adopt();
-    return transactions.watchOtherTabs(adopt);
-  }, [transactions, place]);
+  useEffect(() => transactions.observe(place), [transactions, place]);
   const progress = useStore(transactions.watch, () => transactions.progress(place));
   useEffect(() => progress && seen.showing(progress), [progress]);
   return progress;

@@ -3,6 +3,7 @@
 export type Store = Pick<Storage, "getItem" | "setItem" | "removeItem"> & {
   /** Whether the last value of this key will survive a reload. */
   keeps(key: string): boolean;
+  keys(prefix: string): string[];
 };
 
 /** The key of the wallet that was connected last. */
@@ -34,6 +35,13 @@ function guarded(open: () => Storage): Store {
     }
     for (const changed of watchers) changed();
   };
+  const savedKeys = (): string[] => {
+    try {
+      return Object.keys(open());
+    } catch {
+      return [];
+    }
+  };
   return {
     getItem(key) {
       try {
@@ -45,6 +53,10 @@ function guarded(open: () => Storage): Store {
     setItem: write,
     removeItem: (key) => write(key, null),
     keeps: (key) => !unsaved.has(key),
+    keys: (prefix) =>
+      [...new Set([...savedKeys(), ...unsaved.keys()])].filter(
+        (key) => key.startsWith(prefix) && unsaved.get(key) !== null,
+      ),
   };
 }
 

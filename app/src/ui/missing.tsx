@@ -6,10 +6,13 @@ export function usePageNumber(): number {
   return /^\d{1,9}$/.test(id) ? Number(id) : 0;
 }
 
+type Props = { title: string; detail?: string | false; href: string; children: string };
+
 /** A page about something that does not exist, with a way on. */
-export const Missing = ({ title, href, children }: { title: string; href: string; children: string }) => (
+export const Missing = ({ title, detail, href, children }: Props) => (
   <>
     <h1>{title}</h1>
+    {detail && <p className="more">{detail}</p>}
     <p className="more">
       <Link href={href}>{children}</Link>
     </p>

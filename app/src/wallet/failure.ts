@@ -23,6 +23,7 @@ export type FailureCode =
   | "declined"
   | "unreachable"
   | "account changed"
+  | "other tab"
   | "fee too low"
   | "not loaded"
   | "other";

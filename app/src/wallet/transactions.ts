@@ -1,23 +1,32 @@
-import type { AssetAmount, Calls, Event, GasPrice, Network } from "mars-sdk";
+// One tab owns a transaction, by a lock, from Confirm to its outcome. Other tabs show what it stores, and take over if it
+// closes or freezes. An owner goes on only while the stored attempt is its own and open, so one that lost its lock, or
+// never had one, broadcasts nothing beside another tab's transaction.
+
+import type { AssetAmount, Calls, GasPrice, Network } from "mars-sdk";
 import type { BiddingOptions, Included, Pending, Raise, Sender } from "mars-sdk/signing";
 
 import type { Live } from "../chain/live";
-import type { Store } from "../state/storage";
-import { deviceStore, tabStore, watchStorage } from "../state/storage";
+import { type Attempt, Attempts, type Outcome, placeOf, slotOf } from "./attempts";
 import { contractWallets } from "./contract-wallets";
-import type { Failure } from "./failure";
 import type { WalletLink } from "./link";
 import { type Library, loadSendingCode } from "./sending-code";
-
-/** `input`: identifies what its form held. `resumed`: it was signed before a reload, or in another tab. */
-type Origin = { input?: string | undefined; resumed?: boolean };
+import { inheritLock, type Release, takeLock } from "./tab-lock";
 
 /** The progress of a transaction. */
 export type Progress = Stage & Origin;
 
+type Origin = Partial<Pick<Attempt, "id" | "input" | "sums">> & {
+  /** It was confirmed before a reload, or in another tab. */
+  resumed?: boolean | undefined;
+  /** What was confirmed in this tab gave way to it, and was not sent. */
+  displacing?: boolean | undefined;
+};
+
 type Stage =
   | { stage: "queued" | "checking" }
   | { stage: "signing"; fee: AssetAmount }
+  /** Another tab owns it, and has no signature yet. */
+  | { stage: "unsigned"; elsewhere: true }
   /**
    * `hashes`: those of its versions, oldest first. `unclear`: no node confirmed that it has the transaction. `late`: its
    * deadline has passed, so only `resend` broadcasts its bytes again. `raise`: the gas price has risen above its fee.
@@ -26,74 +35,67 @@ type Stage =
   | {
       stage: "waiting";
       hashes: string[];
+      elsewhere?: true;
       unclear?: boolean;
       late?: boolean;
       resend?: () => Promise<unknown>;
       raise?: Raise;
       needsReload?: boolean;
     }
-  | { stage: "done"; hash: string; height: number; events: Event[]; tx?: string | undefined }
-  | { stage: "failed"; why: Failure; hash?: string };
+  | (Outcome & { tx?: string | undefined });
 
 /** Whether the outcome is still open. Until it is known, its place signs nothing new, which could pay twice. */
 export const busy = (progress: Progress | undefined) =>
   progress !== undefined && progress.stage !== "done" && progress.stage !== "failed";
 
-type Stored = Pending & { place: string; input?: string | undefined };
+export const isElsewhere = (progress: Progress | undefined) =>
+  progress !== undefined && "elsewhere" in progress;
 
-/** Another tab's transaction. It is open while it is in the shared list, and `closed` aborts when it leaves. */
-type Adopted = { isOpen: () => boolean; closed: AbortSignal };
+export type Confirmed = Pick<Attempt, "input"> & {
+  calls: Calls;
+  /** The gas prices that were shown. It offers no more, until the user raises the fee. */
+  prices?: GasPrice[] | undefined;
+  memo?: string | undefined;
+  /** The amounts by which the user recognizes it. */
+  amounts?: AssetAmount[] | undefined;
+};
 
-/** Each account has its own progress at a place. */
-const slotOf = (sender: string, place: string) => `${sender} ${place}`;
-const placeOf = (slot: string) => slot.slice(slot.indexOf(" ") + 1);
+/** An attempt that this tab owns. `ended` aborts when it no longer does, and `late` also at its deadline. */
+type Owned = { slot: string; attempt: Attempt; ended: AbortController; late: AbortController };
 
 const hashesOf = ({ hash, replaces = [] }: Pending) => [...replaces, hash];
-/** A transaction keeps the identity of its first version when its fee is raised. */
-const idOf = (pending: Pending) => hashesOf(pending)[0];
 const waiting = (pending: Pending) => ({ stage: "waiting" as const, hashes: hashesOf(pending) });
-
-/** How long after its deadline a new visit still looks for a transaction, in milliseconds. */
-const REMEMBERED = 86_400_000;
-/** How long a tab still looks for a transaction that another has closed, in milliseconds. Its node may lag. */
-const LAST_LOOK = 1_500;
-/** How many of the latest transactions that reached a block are noted for other tabs. */
-const NOTED = 20;
-
-/**
- * The shared list outlives a closed tab. A tab also keeps its own, because another tab may see the outcome and clear
- * the shared one while this one is unloaded.
- */
-const storages = (): Store[] => [deviceStore, tabStore];
+const isOpen = (attempt: Attempt | undefined) => attempt !== undefined && attempt.outcome === undefined;
+const gaveWay = (): Stage => ({ stage: "failed", why: { kind: "other tab" } });
 
 /** Sends each account's transactions in turn. Each place in the app that sends has its own progress, which outlives its tab. */
 export class Transactions {
   private readonly network: Network;
   private readonly live: Live;
   private readonly link: WalletLink;
-  /** Where the browser keeps the transactions that are on their way. */
-  private readonly key: string;
-  private readonly includedKey: string;
+  private readonly attempts: Attempts;
+  private readonly owned = new Map<string, Owned>();
+  /** The slots whose lock this tab is waiting for. */
+  private readonly awaited = new Set<string>();
+  /** The IDs of attempts whose tab was gone before it had a signature. */
+  private readonly abandoned = new Set<string>();
   private readonly senders = new Map<string, Sender>();
-  /** The bytes that each slot has signed last, for its receipt. */
-  private readonly signed = new Map<string, string>();
   private readonly origins = new Map<string, Origin>();
   private readonly turns = new Map<string, Promise<unknown>>();
-  private slots: ReadonlyMap<string, Progress> = new Map();
+  private steps: ReadonlyMap<string, Progress> = new Map();
   private watchers = new Set<() => void>();
 
   constructor(network: Network, live: Live, link: WalletLink) {
     this.network = network;
     this.live = live;
     this.link = link;
-    this.key = `mars.pending.${network.file.chain_id}`;
-    this.includedKey = `mars.included.${network.file.chain_id}`;
-    const stored = storages().flatMap((storage) => this.stored(storage));
-    stored.sort((a, b) => hashesOf(a).length - hashesOf(b).length);
-    const latest = new Map(stored.map((pending) => [idOf(pending), pending]));
-    const own = this.stored(tabStore).map(idOf);
-    for (const [id, pending] of latest)
-      this.queue(pending.sender, own.includes(id) ? this.resume(pending) : this.accompany(pending));
+    this.attempts = new Attempts(network.file.chain_id);
+    for (const slot of this.attempts.slots()) {
+      const attempt = this.attempts.read(slot);
+      // Another tab may have seen the outcome while this one was unloaded.
+      if (attempt?.signed && (isOpen(attempt) || isOpen(this.attempts.copyOf(slot)))) this.show(slot);
+    }
+    this.attempts.watch((slot) => busy(this.steps.get(slot)) && this.show(slot));
   }
 
   watch = (changed: () => void) => {
@@ -103,26 +105,22 @@ export class Transactions {
     };
   };
 
-  /** Reports when another tab sends a transaction or learns its outcome. Returns the function that stops it. */
+  /** Reports when another tab learns an outcome. Returns the function that stops it. */
   watchOtherTabs(changed: () => void): () => void {
-    const listener = (event: StorageEvent): void => {
-      if (event.key === this.key) changed();
-    };
-    addEventListener("storage", listener);
-    return () => removeEventListener("storage", listener);
+    return this.attempts.watch((slot) => isOpen(this.attempts.read(slot)) || changed());
   }
 
-  progress = (place: string): Progress | undefined => this.slots.get(this.slotAt(place));
+  progress = (place: string): Progress | undefined => this.steps.get(this.slotAt(place));
 
   /** The progress of every account at every place; a new map after each change. */
-  all = (): ReadonlyMap<string, Progress> => this.slots;
+  all = (): ReadonlyMap<string, Progress> => this.steps;
 
-  /** Follows what other tabs have sent from this place since this one was opened. */
-  adopt(place: string): void {
-    for (const pending of this.stored(deviceStore).reverse()) {
-      if (pending.place === place && !busy(this.slots.get(slotOf(pending.sender, place))))
-        this.queue(pending.sender, this.accompany(pending));
-    }
+  /** Shows what other tabs send from this place, until the returned function is called. */
+  observe(place: string): () => void {
+    const show = (slot: string) => placeOf(slot) === place && !busy(this.steps.get(slot)) && this.show(slot);
+    for (const slot of this.attempts.slots())
+      if (placeOf(slot) === place && isOpen(this.attempts.read(slot))) show(slot);
+    return this.attempts.watch(show);
   }
 
   clear(place: string): void {
@@ -130,40 +128,52 @@ export class Transactions {
     if (step && !busy(step)) this.set(this.slotAt(place), undefined);
   }
 
-  /**
-   * Waits for earlier transactions, has the wallet sign this one, and follows it until it ends or is late. It offers
-   * no higher gas price than was `shown`, until the user raises the fee.
-   */
-  async send(
-    place: string,
-    address: string,
-    calls: Calls,
-    shown?: GasPrice[],
-    memo = "",
-    input?: string,
-  ): Promise<void> {
-    const slot = slotOf(address, place);
+  /** Waits for earlier transactions, has the wallet sign this one, and follows it until it ends or is late. */
+  async send(place: string, sender: string, confirmed: Confirmed): Promise<void> {
+    const slot = slotOf({ sender, place });
+    const last = this.attempts.read(slot);
     // A sleeping tab can miss the event of another.
-    this.adopt(place);
-    if (busy(this.slots.get(slot))) return;
-    const isQueued = [...this.slots].some(([each, step]) => each.startsWith(address) && busy(step));
-    this.origins.set(slot, { input });
-    this.set(slot, { stage: isQueued ? "queued" : "checking" });
-    const sent = Promise.resolve(this.turns.get(address)).then(async () => {
+    if (isOpen(last) && !busy(this.steps.get(slot))) this.show(slot);
+    const step = this.steps.get(slot);
+    if (step && busy(step))
+      return this.set(slot, step, { ...this.origins.get(slot), displacing: step.resumed });
+
+    const { input, amounts = [] } = confirmed;
+    const sums = amounts.map(({ amount, asset: { decimals, symbol } }) => ({
+      amount: `${amount}`,
+      decimals,
+      symbol,
+    }));
+    const id = crypto.getRandomValues(new Uint32Array(2)).join("-");
+    const isQueued = [...this.steps].some(
+      ([each, other]) => each.startsWith(sender) && busy(other) && !isElsewhere(other),
+    );
+    this.set(slot, { stage: isQueued ? "queued" : "checking" }, { id, input, sums });
+    const release = await takeLock(this.lockOf(slot));
+    if (JSON.stringify(this.attempts.read(slot)) !== JSON.stringify(last)) this.show(slot);
+    if (this.steps.get(slot)?.id !== id) return release?.();
+    if (release === undefined) return this.set(slot, gaveWay());
+
+    const owned = this.own({ id, sender, place, input, sums, time: Date.now() }, release);
+    this.attempts.write(owned.attempt);
+    const sent = Promise.resolve(this.turns.get(sender)).then(async () => {
       const library = await loadSendingCode();
-      if (library === undefined) return this.set(slot, { stage: "failed", why: { kind: "not loaded" } });
-      const outcome = this.sign(library, slot, address, calls, memo, shown);
-      await this.settle(library, slot, outcome, calls);
+      if (library === undefined) return this.finish(owned, { stage: "failed", why: { kind: "not loaded" } });
+      await this.settle(library, owned, this.sign(library, owned, confirmed), confirmed.calls);
     });
-    this.queue(address, sent);
+    this.queue(sender, sent);
     await sent;
   }
 
   /** That of the connected account, or without one, of whoever sent from this place. */
   private slotAt(place: string): string {
     const { wallet } = this.link;
-    if (wallet.state === "connected") return slotOf(wallet.account.address, place);
-    return [...this.slots.keys()].findLast((slot) => placeOf(slot) === place) ?? "";
+    if (wallet.state === "connected") return slotOf({ sender: wallet.account.address, place });
+    return [...this.steps.keys()].findLast((slot) => placeOf(slot) === place) ?? "";
+  }
+
+  private lockOf(slot: string): string {
+    return `mars.owner.${this.network.file.chain_id} ${slot}`;
   }
 
   /** The account's next transaction waits for `work`. */
@@ -171,184 +181,180 @@ export class Transactions {
     this.turns.set(address, Promise.allSettled([this.turns.get(address), work]));
   }
 
-  private async sign(
-    { Sender, extraGas }: Library,
-    slot: string,
-    address: string,
-    calls: Calls,
-    memo: string,
-    maxGasPrices?: GasPrice[],
-  ): Promise<Included> {
-    this.set(slot, { stage: "checking" });
+  /** Shows the stored attempt, unless this tab owns it and it is still open. */
+  private show(slot: string): void {
+    const attempt = this.attempts.read(slot);
+    const [owned, step] = [this.owned.get(slot), this.steps.get(slot)];
+    if (attempt === undefined) return;
+    const { id, input, sums, signed, outcome } = attempt;
+    const isShown = step?.id === id;
+    if (isShown && (outcome ? !busy(step) : owned)) return;
+    owned?.ended.abort();
+    this.attempts.copy(attempt);
+    const isUnsent = busy(step) && !step?.resumed && step?.stage !== "waiting";
+    const origin = isShown
+      ? this.origins.get(slot)
+      : { id, input, sums, resumed: true, displacing: isUnsent };
+    if (!signed && (outcome || this.abandoned.has(id))) {
+      if (busy(step)) this.set(slot, origin?.displacing ? gaveWay() : undefined, {});
+    } else if (outcome) {
+      this.set(slot, { ...outcome, tx: signed?.tx }, origin);
+      this.live.refresh();
+    } else {
+      this.set(slot, { ...(signed ? waiting(signed) : { stage: "unsigned" }), elsewhere: true }, origin);
+      void this.takeOver(slot);
+    }
+  }
+
+  /** Once the owner is gone, follows what it has signed, or else frees the place. */
+  private async takeOver(slot: string): Promise<void> {
+    if (this.awaited.has(slot)) return;
+    this.awaited.add(slot);
+    const isWanted = () => isElsewhere(this.steps.get(slot));
+    const release = await inheritLock(this.lockOf(slot), isWanted);
+    this.awaited.delete(slot);
+    if (release === undefined || !isWanted()) return release?.();
+    const attempt = this.attempts.read(slot);
+    if (attempt && isOpen(attempt) && attempt.id === this.steps.get(slot)?.id) {
+      if (attempt.signed)
+        return this.queue(attempt.sender, this.resume(this.own(attempt, release), attempt.signed));
+      // Not stored, because a write could overtake the last one of the owner.
+      this.abandoned.add(attempt.id);
+    }
+    release();
+    this.show(slot);
+  }
+
+  private own(attempt: Attempt, release: Release): Owned {
+    const owned = {
+      slot: slotOf(attempt),
+      attempt,
+      ended: new AbortController(),
+      late: new AbortController(),
+    };
+    this.owned.set(owned.slot, owned);
+    owned.ended.signal.addEventListener("abort", () => {
+      this.owned.delete(owned.slot);
+      owned.late.abort();
+      release();
+    });
+    return owned;
+  }
+
+  /** Whether no other tab has ended or replaced the attempt. */
+  private stillOwns({ slot, ended }: Owned): boolean {
+    if (!ended.signal.aborted) this.show(slot);
+    return !ended.signal.aborted;
+  }
+
+  /** Shows a stage of an attempt, or throws to stop one that this tab no longer owns. */
+  private advance(owned: Owned, stage: Stage): void {
+    if (!this.stillOwns(owned)) throw new Error("Another tab has taken over.");
+    this.set(owned.slot, stage);
+  }
+
+  private async sign({ Sender, extraGas }: Library, owned: Owned, confirmed: Confirmed): Promise<Included> {
+    const address = owned.attempt.sender;
+    this.advance(owned, { stage: "checking" });
     const signer = await this.link.signer(address);
     const sender =
       this.senders.get(address) ?? new Sender({ network: this.network, rpc: this.live.rpc }, signer, address);
     sender.signer = signer;
     this.senders.set(address, sender);
-    return sender.send(calls, {
-      onQueued: () => this.set(slot, { stage: "queued" }),
-      onPlanned: ({ fee }) => this.set(slot, { stage: "signing", fee }),
-      onUnclear: (pending) => this.set(slot, { ...waiting(pending), unclear: true }),
-      maxGasPrices,
+    return sender.send(confirmed.calls, {
+      onQueued: () => this.advance(owned, { stage: "queued" }),
+      onPlanned: ({ fee }) => this.advance(owned, { stage: "signing", fee }),
+      onUnclear: (pending) => this.advance(owned, { ...waiting(pending), unclear: true }),
+      maxGasPrices: confirmed.prices,
       extraGas,
       wallets: contractWallets,
-      memo,
-      ...this.bidding(slot),
+      memo: confirmed.memo ?? "",
+      ...this.bidding(owned),
     });
   }
 
-  private bidding(slot: string, id?: string): BiddingOptions {
+  private bidding(owned: Owned): BiddingOptions {
     return {
-      onSigned: (pending) => {
-        id = idOf(pending);
-        this.signed.set(slot, pending.tx);
-        this.store((all) => [
-          ...all.filter((each) => idOf(each) !== id),
-          { ...pending, place: placeOf(slot), input: this.origins.get(slot)?.input },
-        ]);
-        this.set(slot, waiting(pending));
+      signal: owned.late.signal,
+      onSigned: (signed) => {
+        this.awaitBlock(owned, signed);
+        owned.attempt = { ...owned.attempt, signed };
+        this.attempts.write(owned.attempt);
       },
       onOutbid: (raise) => {
-        const shown = this.slots.get(slot);
-        if (shown?.stage === "waiting" && shown.hashes[0] === id) this.set(slot, { ...shown, raise });
+        const shown = this.steps.get(owned.slot);
+        if (shown?.stage === "waiting") this.advance(owned, { ...shown, raise });
       },
     };
   }
 
-  private isOpen(pending: Pending): boolean {
-    return this.stored(deviceStore).some((each) => idOf(each) === idOf(pending));
+  private awaitBlock(owned: Owned, pending: Pending): void {
+    this.advance(owned, waiting(pending));
+    setTimeout(() => owned.late.abort(), Math.max(0, pending.until - Date.now()));
   }
 
-  /** Follows another tab's transaction, until that tab closes it. */
-  private accompany(pending: Stored): Promise<void> {
-    const isOpen = () => this.isOpen(pending);
-    const closing = new AbortController();
-    const stop = watchStorage(() => isOpen() || closing.abort());
-    closing.signal.addEventListener("abort", stop);
-    return this.resume(pending, { isOpen, closed: closing.signal });
-  }
-
-  private async resume(pending: Stored, adopted?: Adopted): Promise<void> {
-    const { place, sender, until, tx, input } = pending;
-    const slot = slotOf(sender, place);
-    this.origins.set(slot, { input, resumed: true });
-    this.signed.set(slot, tx);
-    this.set(slot, waiting(pending));
+  private async resume(owned: Owned, pending: Pending): Promise<void> {
+    this.awaitBlock(owned, pending);
     const library = await loadSendingCode();
-    if (library === undefined)
-      return this.set(slot, { ...waiting(pending), unclear: true, needsReload: true });
-    const late = AbortSignal.timeout(Math.max(0, until - Date.now()));
-    const stopping = new AbortController();
-    for (const signal of [late, adopted?.closed]) signal?.addEventListener("abort", () => stopping.abort());
-    // Once any tab has reported it as not sent, nothing may broadcast it. That includes a duplicate of its own tab.
-    const isOpen = () => this.isOpen(pending);
-    const guarded = {
-      ...pending,
-      get until() {
-        return isOpen() ? until : 0;
-      },
-    };
-    const outcome = library.followBidding(
-      { network: this.network, rpc: this.live.rpc },
-      guarded,
-      () => this.link.signer(sender),
-      {
-        signal: adopted?.closed.aborted ? adopted.closed : stopping.signal,
-        ...this.bidding(slot, idOf(pending)),
-      },
-    );
-    await this.settle(library, slot, outcome, [], adopted);
+    if (!this.stillOwns(owned)) return;
+    if (library === undefined) {
+      owned.ended.abort();
+      return this.set(owned.slot, { ...waiting(pending), needsReload: true });
+    }
+    const chain = { network: this.network, rpc: this.live.rpc };
+    const signer = () => this.link.signer(pending.sender);
+    await this.settle(library, owned, library.followBidding(chain, pending, signer, this.bidding(owned)), []);
   }
 
   /** Shows an outcome. While it is unknown, the search goes on, and other places get their turn. */
   private async settle(
     library: Library,
-    slot: string,
-    outcome: Promise<Included>,
+    owned: Owned,
+    result: Promise<Included>,
     calls: Calls,
-    adopted?: Adopted,
   ): Promise<void> {
     const { rpc } = this.live;
-    let next: Stage;
     try {
-      next = { stage: "done", ...(await outcome), tx: this.signed.get(slot) };
+      const { hash, height, events } = await result;
+      const signed = this.attempts.read(owned.slot)?.signed;
+      const lookalike = signed !== undefined && !hashesOf(signed).includes(hash);
+      this.finish(owned, { stage: "done", hash, height, events, lookalike });
     } catch (error) {
-      const isClosed = adopted?.isOpen() === false;
-      if (error instanceof library.OutcomeUnknown) {
-        const { pending, lookalike } = error;
-        // A lookalike has done the same in its place, as when another tab has raised the fee.
-        const versions = { ...pending, replaces: (pending.replaces ?? []).concat(lookalike ?? []) };
-        if (isClosed) return this.lookLast(library, slot, versions);
-        const resend = async () => {
-          if (adopted?.isOpen() === false) return;
-          const { code, log } = await rpc.call<{ code: number; log: string }>("broadcast_tx_sync", {
-            tx: pending.tx,
-          });
-          if (code) throw new Error(log);
-        };
-        this.set(slot, { ...waiting(pending), unclear: true, late: true, resend });
-        // Only `resend` broadcasts it from now on.
-        const search = library.follow(rpc, { ...versions, until: 0 }, adopted?.closed);
-        return void this.settle(library, slot, search, calls, adopted);
+      if (!(error instanceof library.OutcomeUnknown)) {
+        const why = library.failure(library.withWayOut(error), library.calledContract(this.network, calls));
+        const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
+        return this.finish(owned, { stage: "failed", why, ...inBlock });
       }
-      const inBlock = error instanceof library.TransactionFailed && { hash: error.hash };
-      if (isClosed && !inBlock) return this.drop(slot);
-      const why = library.failure(library.withWayOut(error), library.calledContract(this.network, calls));
-      next = { stage: "failed", why, ...inBlock };
+      if (!this.stillOwns(owned)) return;
+      const { pending, lookalike } = error;
+      const resend = async () => {
+        if (!this.stillOwns(owned)) return;
+        const { code, log } = await rpc.call<{ code: number; log: string }>("broadcast_tx_sync", {
+          tx: pending.tx,
+        });
+        if (code) throw new Error(log);
+      };
+      if (!lookalike) this.set(owned.slot, { ...waiting(pending), unclear: true, late: true, resend });
+      // Only `resend` broadcasts it from now on.
+      const versions = { ...pending, replaces: (pending.replaces ?? []).concat(lookalike ?? []), until: 0 };
+      void this.settle(library, owned, library.follow(rpc, versions, owned.ended.signal), calls);
     }
-    const shown = this.slots.get(slot);
-    this.set(slot, next);
-    if (shown?.stage === "waiting") {
-      const [id] = shown.hashes;
-      if ("hash" in next)
-        deviceStore.setItem(this.includedKey, [id, ...this.included()].slice(0, NOTED).join());
-      this.store((all) => all.filter((each) => idOf(each) !== id));
-    }
+  }
+
+  private finish(owned: Owned, outcome: Outcome): void {
+    if (!this.stillOwns(owned)) return;
+    this.attempts.write({ ...owned.attempt, outcome });
+    owned.ended.abort();
+    this.set(owned.slot, { ...outcome, tx: owned.attempt.signed?.tx });
     this.live.refresh();
   }
 
-  /** Another tab knows the outcome. Unless a block has the transaction, this one has nothing to report. */
-  private async lookLast(library: Library, slot: string, pending: Pending): Promise<void> {
-    this.set(slot, waiting(pending));
-    // This tab's node may be out of reach, so finding nothing does not outweigh what the other tab has seen.
-    const signal = this.included().includes(idOf(pending) ?? "") ? undefined : AbortSignal.timeout(LAST_LOOK);
-    const outcome = library.follow(this.live.rpc, { ...pending, until: 0 }, signal);
-    const isMissing = await outcome.then(
-      () => false,
-      (error) => error instanceof library.OutcomeUnknown && error.lookalike === undefined,
-    );
-    if (isMissing) this.drop(slot);
-    else await this.settle(library, slot, outcome, [], { isOpen: () => false, closed: AbortSignal.abort() });
-  }
-
-  /** Frees a slot, unless the other tab has tried again meanwhile. */
-  private drop(slot: string): void {
-    this.set(slot, undefined);
-    this.adopt(placeOf(slot));
-  }
-
-  private included(): string[] {
-    return deviceStore.getItem(this.includedKey)?.split(",") ?? [];
-  }
-
-  private stored(storage: Store): Stored[] {
-    const all: Stored[] = JSON.parse(storage.getItem(this.key) ?? "[]");
-    return all.filter(({ until }) => Date.now() < until + REMEMBERED);
-  }
-
-  private store(change: (all: Stored[]) => Stored[]): void {
-    for (const storage of storages()) {
-      const all = change(this.stored(storage));
-      if (all.length === 0) storage.removeItem(this.key);
-      else storage.setItem(this.key, JSON.stringify(all));
-    }
-  }
-
-  private set(slot: string, progress: Stage | undefined): void {
-    const slots = new Map(this.slots);
-    if (progress === undefined) slots.delete(slot);
-    else slots.set(slot, { ...progress, ...this.origins.get(slot) });
-    this.slots = slots;
+  private set(slot: string, stage: Stage | undefined, origin = this.origins.get(slot) ?? {}): void {
+    const steps = new Map(this.steps);
+    this.origins.set(slot, origin);
+    if (stage === undefined) steps.delete(slot);
+    else steps.set(slot, { ...stage, ...origin });
+    this.steps = steps;
     for (const changed of this.watchers) changed();
   }
 }

@@ -4,6 +4,7 @@ import type { ReactNode } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
 import { useAccount, useAnswers, useApp, useProgress } from "../../state/hooks";
 import { InView } from "../../ui/in-view";
+import type { Confirmed } from "../../wallet/transactions";
 import { AccountGate } from "../account/account-gate";
 import { GetAsset } from "../account/get-asset";
 import { NetworkFee, useRehearsal } from "./network-fee";
@@ -50,8 +51,8 @@ export function ActionButton({
   const pays = (rehearsal.failure?.kind !== "no fee" && rehearsal.failure && terms?.pays) || [];
   const balances = useAnswers(account ? pays.map(({ asset }) => balance(account.address, asset)) : []);
   const lacks = pays.find(({ amount }, at) => (balances[at]?.value ?? amount) < amount)?.asset;
-  const send = (signed: Calls, prices = rehearsal.prices) => {
-    if (account !== undefined) void transactions.send(place, account.address, signed, prices);
+  const send = (confirmed: Confirmed) => {
+    if (account !== undefined) void transactions.send(place, account.address, confirmed);
   };
   return (
     <div className="act">
@@ -62,7 +63,7 @@ export function ActionButton({
           type="button"
           className={quiet ? "button quiet" : "button main"}
           disabled={closed || busy(step) || rehearsal.failure !== undefined}
-          onClick={() => (terms ? setReviewer(account?.address) : send(calls))}
+          onClick={() => (terms ? setReviewer(account?.address) : send({ calls, prices: rehearsal.prices }))}
         >
           {children}
         </button>

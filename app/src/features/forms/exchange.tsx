@@ -144,7 +144,7 @@ export function ExchangeForm({
   };
   const paid = amountOf(outcome?.pays, pay);
   const fits = stale || busy(step) ? undefined : (it.ways.find((each) => each.fits)?.fits ?? it.maximum);
-  const canExit = !outcome && it.ways.some((each) => each.way === "exit" && each.outcome);
+  const canExit = !outcome && !busy(step) && it.ways.some((each) => each.way === "exit" && each.outcome);
   const beside = outcome?.pays.filter((sum) => sum.asset.key !== pay?.key) ?? [];
 
   return (
@@ -316,9 +316,7 @@ export function ExchangeForm({
             }
           }
           consented={agreed}
-          confirm={(calls, prices, memo) =>
-            void transactions.send(place, account.address, calls, prices, memo, input)
-          }
+          confirm={(confirmed) => void transactions.send(place, account.address, { ...confirmed, input })}
           close={() => setReviewer(undefined)}
         />
       )}

@@ -1,4 +1,4 @@
-import type { Calls, GasPrice } from "mars-sdk";
+import type { Calls } from "mars-sdk";
 import { type ReactNode, useEffect, useState } from "preact/compat";
 import type { Terms } from "../../actions/exchange";
 import { formatAmount } from "../../actions/preview";
@@ -7,7 +7,7 @@ import { listOf, t } from "../../i18n";
 import { Row } from "../../ui/row";
 import { Sheet } from "../../ui/sheet";
 import { loadSendingCode } from "../../wallet/sending-code";
-import { busy, type Progress } from "../../wallet/transactions";
+import { busy, type Confirmed, type Progress } from "../../wallet/transactions";
 import { useFreezes } from "../treasury/use-freezes";
 import { NetworkFee, useRehearsal } from "./network-fee";
 import { Sums } from "./sums";
@@ -26,7 +26,7 @@ type Props = {
   current: Signable | undefined;
   /** Whether the warning of `current` was accepted in the form. */
   consented: boolean;
-  confirm: (calls: Calls, prices?: GasPrice[], memo?: string) => void;
+  confirm: (confirmed: Confirmed) => void;
   close: () => void;
 };
 
@@ -116,7 +116,8 @@ export function Review({ action, current, consented, confirm, close }: Props) {
           disabled={!ready}
           onClick={() => {
             close();
-            confirm(shown.calls, rehearsal.prices, shown.memo);
+            const { calls, memo, pays, gets } = shown;
+            confirm({ calls, memo, prices: rehearsal.prices, amounts: pays.length > 0 ? pays : gets });
           }}
         >
           {t("Confirm")}

@@ -2,14 +2,15 @@ import type { AssetAmount } from "mars-sdk";
 import { Suspense } from "preact/compat";
 import { explainFailure } from "../../actions/explain";
 import { formatAmount } from "../../actions/preview";
-import { rich, t } from "../../i18n";
-import { useNow } from "../../state/hooks";
+import { listOf, rich, t } from "../../i18n";
+import { formatExact } from "../../money/amount";
+import { useLive, useNow } from "../../state/hooks";
 import { lazy, NotLoaded } from "../../ui/lazy";
 import { Problem } from "../../ui/problem";
 import { Steps } from "../../ui/steps";
 import { useTask } from "../../ui/use-task";
 import type { Failure } from "../../wallet/failure";
-import type { Progress } from "../../wallet/transactions";
+import { isElsewhere, type Progress } from "../../wallet/transactions";
 import { FeeHelp } from "../account/fee-help";
 import { Reference } from "./reference";
 
@@ -20,14 +21,22 @@ const Done = lazy(() => import("./done"));
 const RaiseFee = lazy(() => import("./raise-fee"));
 
 const NAMES = [t("Check"), t("Confirm in your wallet"), t("Wait for a block"), t("Done")];
-const PLACE = { queued: 0, checking: 0, signing: 1, waiting: 2 };
+const PLACE = { queued: 0, checking: 0, signing: 1, unsigned: 1, waiting: 2 };
 
 /** Progress of a transaction, and then what it did or why it failed. `earlier`: its form now holds another one. */
 export function TransactionStatus({ step, earlier = false }: { step: Progress; earlier?: boolean }) {
   return (
     <>
       {(earlier || step.resumed) && (
-        <p className="note warn">{t("This is an earlier transaction, or one from another tab:")}</p>
+        <p className="note warn">
+          {step.displacing && <b>{t("What you confirmed in this tab was not sent.")} </b>}
+          {t("This is an earlier transaction, or one from another tab:")}
+        </p>
+      )}
+      {step.stage === "done" && step.lookalike && (
+        <p className="note warn">
+          {t("An equal transaction from another tab or device took its place. Only that one went through:")}
+        </p>
       )}
       <Stage step={step} />
     </>
@@ -35,6 +44,7 @@ export function TransactionStatus({ step, earlier = false }: { step: Progress; e
 }
 
 function Stage({ step }: { step: Progress }) {
+  const { connection } = useLive();
   if (step.stage === "failed") return <Failed why={step.why} hash={step.hash} tried />;
   if (step.stage === "done") {
     return (
@@ -43,9 +53,21 @@ function Stage({ step }: { step: Progress }) {
       </Suspense>
     );
   }
+  const isUnclear = step.stage === "waiting" && (step.unclear || step.resumed || connection === "lost");
+  const amounts = (step.sums ?? []).map(
+    ({ amount, decimals, symbol }) => `${formatExact(BigInt(amount), decimals)} ${symbol}`,
+  );
   return (
     <div role="status">
+      {(step.resumed || isUnclear) && amounts.length > 0 && (
+        <p>
+          <b>{t("Amount: {amount}", { amount: listOf(amounts) })}</b>
+        </p>
+      )}
       <Steps names={NAMES} at={PLACE[step.stage]} />
+      {isElsewhere(step) && (
+        <p className="note">{t("Another tab is handling it. Continue there, or close that tab.")}</p>
+      )}
       {step.stage === "queued" && <p className="note">{t("Waiting for your previous transaction.")}</p>}
       {step.stage === "signing" && (
         <p className="dim">{t("The network fee is {fee}.", { fee: formatAmount(step.fee) })}</p>
@@ -55,7 +77,7 @@ function Stage({ step }: { step: Progress }) {
           <RaiseFee raise={step.raise} />
         </Suspense>
       )}
-      {step.stage === "waiting" && step.unclear && (
+      {step.stage === "waiting" && isUnclear && (
         <p className="note">
           {step.late
             ? rich("<b>Not found yet, but it may have gone through.</b> Resending it cannot pay twice.")
