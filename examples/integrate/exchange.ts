@@ -4,10 +4,10 @@ import { mkdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 import { balance, formatUnits, runQuery } from "mars-sdk";
+import { Payouts, Scanner } from "mars-sdk/exchange";
 
 import { mars, me } from "./connect.js";
-import { changesIn } from "./deposits.js";
-import { withdraw } from "./withdrawals.js";
+import { folderStore } from "./store.js";
 
 const show = (amount: bigint): string => `${formatUnits(amount, 6)} USDM`;
 
@@ -16,8 +16,8 @@ async function scan(after: number): Promise<void> {
   const held = balance(me.address, mars.network.asset("USDM"));
   const latest = await runQuery(mars.rpc, held);
   let books = (await runQuery(mars.rpc, held, after)).value;
-  for (let height = after + 1; height <= latest.height; height++) {
-    for (const { amount, memo } of await changesIn(mars, me.address, height)) {
+  for await (const { changes } of new Scanner(mars, [me.address]).blocks({ after, until: latest.height })) {
+    for (const { amount, memo } of changes) {
       const change = amount > 0n ? `received ${show(amount)}` : `spent ${show(-amount)}`;
       console.log(`${change} with the memo ${JSON.stringify(memo)}`);
       books += amount;
@@ -27,10 +27,10 @@ async function scan(after: number): Promise<void> {
   console.log(`the books match the balance of ${show(books)}`);
 }
 
-async function pay([id = "", to = "", usdm = "", memo = ""]: string[]): Promise<void> {
-  const folder = fileURLToPath(new URL("signed", import.meta.url));
+async function withdraw([id = "", to = "", usdm = "", memo = ""]: string[]): Promise<void> {
+  const folder = fileURLToPath(new URL("payouts", import.meta.url));
   mkdirSync(folder, { recursive: true });
-  await withdraw({ mars, sender: me, folder }, { id, to, usdm, memo });
+  await new Payouts(mars, me, folderStore(folder)).pay(id, { to, amount: `${usdm} USDM`, memo });
   console.log(`withdrawal ${id} is paid`);
 }
 
@@ -38,7 +38,7 @@ const [, , command, ...values] = process.argv;
 if (command === "scan" && /^[1-9]\d*$/.test(values.join(" "))) {
   await scan(Number(values[0]));
 } else if (command === "withdraw" && [3, 4].includes(values.length)) {
-  await pay(values);
+  await withdraw(values);
 } else {
   console.error("usage: exchange.js scan AFTER_BLOCK | withdraw ID ADDRESS USDM [MEMO]");
   process.exitCode = 2;

@@ -111,7 +111,7 @@ export class Mars {
 
   /**
    * The most that an account can spend: its balance less a reserve for about ten fees, or all of it if another
-   * coin pays them.
+   * coin or a `feeGranter` pays them.
    *
    * @example
    * ```ts
@@ -120,7 +120,12 @@ export class Mars {
    * await me.send(mars.transfer(recipient, await mars.max(me.address, "USDM")));
    * ```
    */
-  async max(address: string, symbol: string): Promise<AssetAmount> {
+  async max(
+    address: string,
+    symbol: string,
+    { feeGranter = address }: { feeGranter?: string | undefined } = {},
+  ): Promise<AssetAmount> {
+    if (feeGranter !== address) return this.balance(address, symbol);
     const [{ asset, amount }, coins, prices] = await Promise.all([
       this.balance(address, symbol),
       this.query(bankBalances(address, this.network)),

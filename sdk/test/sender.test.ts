@@ -1,9 +1,9 @@
-import { DirectSecp256k1Wallet, decodeTxRaw, type OfflineDirectSigner } from "@cosmjs/proto-signing";
+import { decodeTxRaw, type OfflineDirectSigner } from "@cosmjs/proto-signing";
 import { AuthInfo, TxBody, TxRaw } from "cosmjs-types/cosmos/tx/v1beta1/tx";
 import { beforeEach, expect, test, vi } from "vitest";
 
 import vectors from "../../tests/vectors/retries.json" with { type: "json" };
-import { Mars, parseUnits } from "../src/index.js";
+import { Mars } from "../src/index.js";
 import {
   follow,
   OutcomeUnknown,
@@ -15,58 +15,14 @@ import {
   WouldFail,
 } from "../src/signing/index.js";
 import { fromBase64, fromHex, toBase64, toHex } from "../src/wire.js";
+import { atSequence, chain, congested, draws, feeEvent, feeOf, includes, quote, wallet } from "./chain.js";
 import { file } from "./network.js";
-import { abci, node, type Request, serve } from "./node.js";
+import { abci } from "./node.js";
 import { message } from "./protobuf.js";
 
-const wallet = await DirectSecp256k1Wallet.fromKey(new Uint8Array(32).fill(1), "mars");
 const payment = [{ to: "mars1you", coins: [{ denom: "umars", amount: "1" }] }];
-const feeEvent = { type: "tx", attributes: [] };
 
-/** Fixes the next random numbers. All later ones are 0. */
-function draws(...numbers: number[]): void {
-  vi.spyOn(crypto, "getRandomValues").mockImplementation((array) =>
-    Object.assign(array as Uint32Array<ArrayBuffer>, [numbers.shift() ?? 0]),
-  );
-}
 beforeEach(() => draws());
-
-/** A chain without an index. `broadcast` gives the response, and puts the account's transactions into blocks. */
-async function chain(
-  broadcast: (tx: string, blocks: string[], count: number) => unknown,
-  override: (request: Request) => unknown = () => undefined,
-) {
-  const mars = new Mars(file);
-  const sender = await Sender.of(mars, wallet);
-  const blocks = ["first"];
-  const sent: string[] = [];
-  const queries = (): Record<string, Uint8Array> => ({
-    Account: message([
-      1,
-      message([1, "/cosmos.auth.v1beta1.BaseAccount"], [2, message([1, sender.address], [4, blocks.length])]),
-    ]),
-    AllBalances: message([1, message([1, "umars"], [2, "1000000"])]),
-    Simulate: message([1, message([2, 50_000])]),
-  });
-  const methods: Record<string, (params: Request["params"]) => unknown> = {
-    status: () => ({
-      node_info: { network: file.chain_id },
-      sync_info: { latest_block_time: new Date().toISOString() },
-    }),
-    abci_query: ({ path = "" }) => abci(queries()[path.split("/")[2] ?? ""] ?? "unknown", blocks.length),
-    broadcast_tx_sync: ({ tx = "" }) => broadcast(tx, blocks, sent.push(tx)),
-    tx: () => new Error("transaction indexing is disabled"),
-    block: ({ height }) =>
-      Number(height) > blocks.length
-        ? new Error("too high")
-        : { block: { data: { txs: [blocks[Number(height) - 1]] } } },
-    block_results: () => ({ txs_results: [{ code: 0, events: [] }] }),
-  };
-  serve(node((request) => override(request) ?? methods[request.method]?.(request.params)));
-  return { mars, sender, blocks, sent };
-}
-
-const includes = (response: unknown) => (tx: string, blocks: string[]) => blocks.push(tx) && response;
 
 test.each([undefined, new Error("tx already exists in cache"), { code: 32, codespace: "sdk" }])(
   "the response %o does not hide a success",
@@ -209,22 +165,8 @@ test("an old state under too high a height does not make the search skip the blo
   expect(await sender.send(payment, { signal: patience.signal })).toMatchObject({ height: 2 });
 });
 
-const feeOf = (tx: string) => Number(decodeTxRaw(fromBase64(tx)).authInfo.fee?.amount[0]?.amount);
 const gasOf = (tx: string) => Number(decodeTxRaw(fromBase64(tx)).authInfo.fee?.gasLimit);
-const quote = (price: string) => abci(message([1, message([1, "umars"], [2, `${parseUnits(price, 18)}`])]));
 const accept = (raise: Raise) => raise.accept();
-
-/** The gas price rises tenfold after the first broadcast. After the second, a block includes the one at `winner`. */
-async function congested(winner: number, override: (request: Request) => unknown = () => undefined) {
-  const sent: string[] = [];
-  return chain(
-    (tx, blocks) => (sent.push(tx) !== 2 || blocks.push(sent[winner] ?? "")) && { code: 0 },
-    (request) =>
-      request.params.path?.startsWith("/feemarket")
-        ? quote(sent.length === 0 ? "0.04" : "0.4")
-        : override(request),
-  );
-}
 
 test.each([0, 1])(
   "after a raise, the last stored version leads to version %i in its block",
@@ -414,8 +356,6 @@ test("a listed gas price in the wrong unit is refused", async () => {
   await expect(plan(mars, "mars1me", payment)).rejects.toThrow("umars is 30000, and the limit is 5000");
 });
 
-const atSequence = (sequence: number, height: number) =>
-  abci(message([1, message([1, "/cosmos.auth.v1beta1.BaseAccount"], [2, message([4, sequence])])]), height);
 const [expired, unknown] = [{ name: "NotSent", reason: "expired" }, { name: "OutcomeUnknown" }];
 
 test.each([
@@ -534,4 +474,29 @@ test.each([
   };
   await sender.send(payment);
   expect(sent.map((tx) => decodeTxRaw(fromBase64(tx)).body.timeoutHeight)).toEqual([expected]);
+});
+
+test("a replacement keeps the fee granter", async () => {
+  const { sender, sent } = await congested(1);
+  const feeGranter = `mars1${"p".repeat(38)}`;
+  await sender.send(payment, { feeGranter, onOutbid: accept });
+  expect(sent.map((tx) => decodeTxRaw(fromBase64(tx)).authInfo.fee?.granter)).toEqual([
+    feeGranter,
+    feeGranter,
+  ]);
+  await expect(sender.send(payment, { feeGranter: "" })).rejects.toThrow('granter "" is not an address');
+});
+
+test("without heights in queries, the blocks still show a payment that the index lacks", async () => {
+  const { sender, blocks } = await chain(includes({ code: 0 }), ({ method, params }): unknown => {
+    const sync_info = { latest_block_height: blocks.length, latest_block_time: new Date().toISOString() };
+    if (method === "status") return { node_info: { network: file.chain_id }, sync_info };
+    if (method === "block" && params.height === "0") return new Error("height must be greater than 0");
+    if (params.path?.endsWith("AllBalances"))
+      return abci(message([1, message([1, "umars"], [2, "9000"])]), 0);
+    return params.path?.endsWith("Account") ? atSequence(blocks.length, 0, sender.address) : undefined;
+  });
+  const patience = new AbortController();
+  setTimeout(() => patience.abort(), 60_000);
+  expect(await sender.send(payment, { signal: patience.signal })).toMatchObject({ height: 2 });
 });

@@ -7,7 +7,7 @@ import { feeFor, gasPrices, listedGasPrices, maxBid } from "../fees.js";
 import { runQuery } from "../node.js";
 import { fromBase64 } from "../wire.js";
 import { unpack } from "./encode.js";
-import type { Fee } from "./fee.js";
+import { coinsOf, type Fee } from "./fee.js";
 import {
   broadcast,
   type Checked,
@@ -104,6 +104,7 @@ function termsOf({ tx }: Pending) {
   return {
     ...body,
     gas: Number(authInfo.fee?.gasLimit),
+    feeGranter: authInfo.fee?.granter || undefined,
     denom: coin?.denom,
     offered: BigInt(coin?.amount ?? 0),
   };
@@ -131,9 +132,9 @@ async function higherFee(
 }
 
 /** Fails if the messages need the coins of the higher fee, or can no longer succeed. */
-async function rehearse({ rpc }: Chain, pending: Pending, { denom, amount }: Fee): Promise<void> {
-  const { messages, memo } = termsOf(pending);
-  const at = (sequence: number) => simulate(rpc, messages, sequence, memo, [{ denom, amount: `${amount}` }]);
+async function rehearse({ rpc }: Chain, pending: Pending, fee: Fee): Promise<void> {
+  const { messages, memo, feeGranter } = termsOf(pending);
+  const at = (sequence: number) => simulate(rpc, messages, sequence, memo, coinsOf(fee), feeGranter);
   await at(pending.sequence).catch((error: Error) => {
     // A node counts the transactions in its mempool.
     const expected = /sequence mismatch, expected (\d+)/.exec(error.message)?.[1];
@@ -149,7 +150,7 @@ async function replacement(
   signer: OfflineSigner,
 ): Promise<Pending> {
   const { sender, sequence, hash, replaces = [] } = pending;
-  const { messages, memo, gas, timeoutHeight } = termsOf(pending);
+  const { messages, memo, gas, feeGranter, timeoutHeight } = termsOf(pending);
   const account = { ...(await runQuery(chain.rpc, accountOf(sender))).value, sequence };
   const signed = await sign(chain.network, signer, {
     account,
@@ -157,6 +158,7 @@ async function replacement(
     memo,
     gas,
     fee,
+    feeGranter,
     timeoutHeight,
   });
   if (signed.sequence !== sequence || !haveSameBody(signed.tx, pending.tx)) {

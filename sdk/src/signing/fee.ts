@@ -2,21 +2,58 @@
 
 import { type AssetAmount, showAmount } from "../amount.js";
 import { feeFor, type GasPrice, listedGasPrices, maxListedPrice } from "../fees.js";
+import type { Coin } from "../message.js";
 import type { Network } from "../network.js";
+import { NodeError } from "../rpc.js";
 import { NotSent } from "./errors.js";
 
 export type Fee = AssetAmount & { denom: string };
 
+export const coinsOf = ({ denom, amount }: Fee): Coin[] =>
+  amount === 0n ? [] : [{ denom, amount: amount.toString() }];
+
+/** Who pays a fee. `refusal` explains why none of the `fees` is covered. */
+export type Payer = { covers(fee: Fee): boolean | Promise<boolean>; refusal(fees: string): string };
+
+/** The sender, who can `spare` so much of each coin. */
+export const ownCoins = (spare: (denom: string) => bigint): Payer => ({
+  covers: ({ denom, amount }) => amount <= spare(denom),
+  refusal: (fees) => `Too little is left for the fee of ${fees}.`,
+});
+
+/** An allowance can limit coins, amounts, periods and messages, so only a simulation tells what it covers. */
+export function allowanceOf(granter: string, simulate: (fee: Coin[]) => Promise<unknown>): Payer {
+  const reasons = new Set<string>();
+  return {
+    async covers(fee) {
+      try {
+        await simulate(coinsOf(fee));
+        return true;
+      } catch (error) {
+        const reason = error instanceof NodeError && GRANTERS_FAULT.exec(error.message)?.[0];
+        if (!reason) throw error;
+        reasons.add(reason);
+        return false;
+      }
+    },
+    refusal: (fees) =>
+      `The fee granter ${granter} does not cover the fee of ${fees}: ${[...reasons].join(", ")}.`,
+  };
+}
+
+const GRANTERS_FAULT =
+  /fee-grant not found|fee limit exceeded|fee allowance expired|message not allowed|insufficient funds/;
+
 /**
- * The fee in the first coin of which the sender can `spare` enough, and the prices on offer. If `prices` are too high
- * in every coin, it offers the listed ones, which are enough for the priority lane or a block with room.
+ * The fee in the first coin that the payer covers, and the prices on offer. If `prices` are too high in every coin, it
+ * offers the listed ones, which are enough for the priority lane or a block with room.
  */
-export function chooseFee(
+export async function chooseFee(
   network: Network,
   gas: number,
   prices: GasPrice[],
-  spare: (denom: string) => bigint,
-): { fee: Fee; gasPrices: GasPrice[] } {
+  payer: Payer,
+): Promise<{ fee: Fee; gasPrices: GasPrice[] }> {
   const feeAt = (price: GasPrice): Fee => ({
     denom: price.denom,
     asset: network.assetOfCoin(price.denom),
@@ -24,11 +61,10 @@ export function chooseFee(
   });
   const listed = atMost(prices, listedGasPrices(network));
   for (const gasPrices of [prices, listed]) {
-    const fee = gasPrices.map(feeAt).find(({ denom, amount }) => amount <= spare(denom));
-    if (fee !== undefined) return { fee, gasPrices };
+    for (const fee of gasPrices.map(feeAt)) if (await payer.covers(fee)) return { fee, gasPrices };
   }
   const fees = listed.map(feeAt).map(showAmount);
-  throw new NotSent("no fee", `Too little is left for the fee of ${fees.join(" or ")}.`);
+  throw new NotSent("no fee", payer.refusal(fees.join(" or ")));
 }
 
 export const atMost = (prices: GasPrice[], limits: GasPrice[]): GasPrice[] =>

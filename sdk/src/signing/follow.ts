@@ -119,7 +119,10 @@ export async function track(
   let resendAt = Date.now() + RESEND;
   let refusal: string | undefined;
   for (let wait = 50; ; wait *= 1.5) {
-    const found = await search.look().catch(() => undefined);
+    let obstacle = "";
+    const found = await search.look().catch((error: Error) => {
+      obstacle = ` The node could not tell: ${error.message}`;
+    });
     if (found === "replaced") throw new NotSent(found, "Another transaction of this account took its place.");
     if (found === "expired")
       throw new NotSent(found, `The transaction expired after block ${lastBlockOf(latest().tx)}.`);
@@ -131,7 +134,11 @@ export async function track(
       return { hash: found.hash, height: Number(found.height), events: found.tx_result.events ?? [], fee };
     }
     if (signal?.aborted)
-      throw new OutcomeUnknown(latest(), undefined, prospects(latest(), search.refusal ?? refusal));
+      throw new OutcomeUnknown(
+        latest(),
+        undefined,
+        prospects(latest(), search.refusal ?? refusal) + obstacle,
+      );
     await meanwhile?.();
     const pending = latest();
     const late = Date.now() > pending.until;

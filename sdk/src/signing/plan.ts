@@ -11,22 +11,25 @@ import { checkRecipients } from "../recipient/check.js";
 import { lookUpRecipients, type RecipientOptions } from "../recipient/look-up.js";
 import type { Rpc } from "../rpc.js";
 import type { Event } from "../transaction.js";
+import { pack } from "./encode.js";
 import { NotSent } from "./errors.js";
-import { atMost, checkListedPrices, chooseFee, type Fee } from "./fee.js";
+import { allowanceOf, atMost, checkListedPrices, chooseFee, type Fee, ownCoins } from "./fee.js";
 import { checkExtraGas, gasLimit, MAX_GAS, randomExtraGas } from "./gas.js";
-import { type Rehearsed, rehearse } from "./rehearse.js";
+import { type Extras, type Rehearsed, rehearse } from "./rehearse.js";
+import { simulate } from "./simulate.js";
 import { type Snapshot, snapshot } from "./snapshot.js";
 import { topUpsFor, withTopUps } from "./top-ups.js";
 
 /** A network and an RPC connection to it, such as a `Mars`. */
 export type Chain = { network: Network; rpc: Rpc };
 
-type PlanOptions = RecipientOptions & {
-  memo?: string | undefined;
-  since?: number;
-  maxGasPrices?: GasPrice[] | undefined;
-  extraGas?: number | undefined;
-};
+type PlanOptions = RecipientOptions &
+  Extras & {
+    feeGranter?: string | undefined;
+    since?: number;
+    maxGasPrices?: GasPrice[] | undefined;
+    extraGas?: number | undefined;
+  };
 
 export type Plan = {
   messages: Message[];
@@ -47,6 +50,8 @@ export type Plan = {
 export const VALID_FOR = 600;
 /** Gas for paying the fee, which simulations leave out. */
 const FEE_GAS = 20_000;
+/** Gas for reading and updating a fee allowance. */
+const ALLOWANCE_GAS = 20_000;
 
 /**
  * Simulates the calls and chooses the fee, on a state no older than the block `since`. Needs no key, so it also serves
@@ -69,11 +74,13 @@ export async function plan(
   chain: Chain,
   sender: string,
   calls: Calls,
-  { memo = "", since = 0, maxGasPrices = [], extraGas = randomExtraGas(), ...options }: PlanOptions = {},
+  { feeGranter, since = 0, maxGasPrices = [], extraGas = randomExtraGas(), ...options }: PlanOptions = {},
 ): Promise<Plan> {
   const { network, rpc } = chain;
   checkExtraGas(extraGas);
   checkListedPrices(network);
+  if (feeGranter !== undefined && !network.isAddress(feeGranter))
+    throw new RangeError(`The fee granter "${feeGranter}" is not an address on ${network.file.chain_id}.`);
   const before = await snapshot(rpc, network, sender, since);
   const { account, height, coins, prices } = before;
   if (prices.length === 0) throw new NotSent("rejected", "The network file lists no fee coin.");
@@ -82,15 +89,28 @@ export async function plan(
   const wanted = Array.isArray(calls) ? calls : calls(deadline);
   const recipients = options.gift ? [] : checkRecipients(network, sender, wanted);
   const holdings = before.holdings.map((each) => withMinted(network, wanted, each));
-  const rehearsed = await withConversions(chain, { ...before, holdings }, wanted, memo);
+  const rehearsed = await withConversions(chain, { ...before, holdings }, wanted, options);
   // After the simulation, which reports a malformed address as the sender's mistake rather than the node's.
   const node: Querier = { query: async (query) => (await runQuery(rpc, query)).value };
   await lookUpRecipients(node, network, recipients, options);
 
-  const gas = (await gasFor(network, before, rehearsed)) + extraGas;
-  const spare = (denom: string) => (coins.get(denom) ?? 0n) - coinsNeeded(wanted, holdings, denom);
-  const { fee, gasPrices } = chooseFee(network, gas, atMost(prices, maxGasPrices), spare);
-  return { messages: rehearsed.messages, account, gas, extraGas, fee, gasPrices, deadline, height };
+  const { messages } = rehearsed;
+  const isGranted = feeGranter !== undefined && feeGranter !== sender;
+  const gas = (await gasFor(network, before, rehearsed)) + (isGranted ? ALLOWANCE_GAS : 0) + extraGas;
+  const payer = isGranted
+    ? allowanceOf(feeGranter, (fee) =>
+        simulate(
+          rpc,
+          pack(sender, messages, options.appended),
+          account.sequence,
+          options.memo,
+          fee,
+          feeGranter,
+        ),
+      )
+    : ownCoins((denom) => (coins.get(denom) ?? 0n) - coinsNeeded(wanted, holdings, denom));
+  const { fee, gasPrices } = await chooseFee(network, gas, atMost(prices, maxGasPrices), payer);
+  return { messages, account, gas, extraGas, fee, gasPrices, deadline, height };
 }
 
 /** Adds the conversions that the `wanted` messages need, and those that let their payees spend what they receive. */
@@ -98,9 +118,9 @@ async function withConversions(
   { network, rpc }: Chain,
   { account, coins, holdings, state }: Snapshot,
   wanted: Message[],
-  memo: string,
+  extras: Extras,
 ): Promise<Rehearsed> {
-  const run = (messages: Message[]) => rehearse(rpc, account, messages, memo);
+  const run = (messages: Message[]) => rehearse(rpc, account, messages, extras);
   const convert = (events: Event[]) =>
     prefersCoins(network, coins)
       ? inCoins(wanted, holdings, account.address, events)

@@ -1,5 +1,6 @@
 // Simulates the messages of a plan, and says who rejected them.
 
+import type { EncodeObject } from "@cosmjs/proto-signing";
 import type { Account } from "@cosmjs/stargate";
 
 import type { Message } from "../message.js";
@@ -13,19 +14,24 @@ import { simulate } from "./simulate.js";
 /** Messages that have succeeded in a simulation, with the gas that they used. */
 export type Rehearsed = { messages: Message[]; gas: number; events: Event[] };
 
+/** What a transaction carries besides its `Message`s. */
+export type Extras = { memo?: string | undefined; appended?: EncodeObject[] | undefined };
+
 /** A simulation that fails with `Refused` if a contract rejects the call, and with `WouldFail` if the chain does. */
 export async function rehearse(
   rpc: Rpc,
   { address, sequence }: Account,
   messages: Message[],
-  memo: string,
+  { memo, appended }: Extras,
 ): Promise<Rehearsed> {
-  const result = await simulate(rpc, pack(address, messages), sequence, memo).catch((error: Error) => {
-    const refusal = findRefusal(error.message);
-    if (refusal !== undefined) throw new Refused(refusal);
-    throw /failed to execute message|decoding bech32 failed|memo too large/.test(error.message)
-      ? new WouldFail(error.message)
-      : error;
-  });
+  const result = await simulate(rpc, pack(address, messages, appended), sequence, memo).catch(
+    (error: Error) => {
+      const refusal = findRefusal(error.message);
+      if (refusal !== undefined) throw new Refused(refusal);
+      throw /failed to execute message|decoding bech32 failed|memo too large/.test(error.message)
+        ? new WouldFail(error.message)
+        : error;
+    },
+  );
   return { messages, ...result };
 }

@@ -1,4 +1,4 @@
-import type { OfflineSigner } from "@cosmjs/proto-signing";
+import type { EncodeObject, OfflineSigner } from "@cosmjs/proto-signing";
 
 import type { GasPrice } from "../fees.js";
 import type { Calls } from "../message.js";
@@ -8,7 +8,7 @@ import { Refused } from "../refusal.js";
 import { NodeError } from "../rpc.js";
 import { sleep } from "../sleep.js";
 import { followBidding, type Raise } from "./bidding.js";
-import { encode } from "./encode.js";
+import { encodeAll } from "./encode.js";
 import { NotSent, WouldFail } from "./errors.js";
 import { type Included, type Pending, submit } from "./follow.js";
 import { type Chain, type Plan, plan, VALID_FOR } from "./plan.js";
@@ -18,6 +18,11 @@ import { sign } from "./sign.js";
 export type SendOptions = RecipientOptions & {
   /** A public note in the transaction. */
   memo?: string;
+  /**
+   * The account that pays the fee, in the first coin that its allowance and balance cover. `grantFees`, in
+   * `mars-sdk/exchange`, gives such an allowance.
+   */
+  feeGranter?: string | undefined;
   /** The first signature offers at most these prices, even if the fee market asks for more. */
   maxGasPrices?: GasPrice[] | undefined;
   /**
@@ -39,6 +44,13 @@ export type SendOptions = RecipientOptions & {
   onUnclear?(pending: Pending): void;
 };
 
+/** A quote, or anything else that has calls. */
+type Sendable = {
+  calls: Calls;
+  /** Messages of the chain's other modules, for this package's own use. Their recipients are not checked. */
+  appended?: EncodeObject[];
+};
+
 /** Time that a transaction needs to reach a block, in seconds. */
 const INCLUSION = 10;
 /** A transaction expires after this many blocks. They leave ten minutes to sign if each takes 0.6 seconds. */
@@ -47,6 +59,14 @@ const VALID_BLOCKS = 1_000;
 const PATIENCE = 120;
 /** A signature that took longer than this many milliseconds is followed by another simulation. */
 const FRESH_FOR = 3_000;
+
+/** Moves on to the next node, and throws `NotSent`, if this one runs another chain. */
+export async function checkChain({ rpc, network }: Chain): Promise<void> {
+  const { chainId } = await latestBlock(rpc);
+  if (chainId === network.file.chain_id) return;
+  rpc.next();
+  throw new NotSent("wrong chain", `The node runs ${chainId}, not ${network.file.chain_id}.`);
+}
 
 /** Sends the transactions of one account, one after the other. */
 export class Sender {
@@ -122,22 +142,18 @@ export class Sender {
    * });
    * ```
    */
-  send(what: Calls | { calls: Calls }, options: SendOptions = {}): Promise<Included> {
-    const sent = this.queue.then(() => this.sendNow("calls" in what ? what.calls : what, options));
+  send(what: Calls | Sendable, options: SendOptions = {}): Promise<Included> {
+    const sent = this.queue.then(() => this.sendNow("calls" in what ? what : { calls: what }, options));
     this.queue = sent.catch(() => {});
     return sent;
   }
 
-  private async sendNow(calls: Calls, options: SendOptions): Promise<Included> {
-    const { rpc, network } = this.chain;
-    const { chainId } = await latestBlock(rpc);
-    if (chainId !== network.file.chain_id) {
-      rpc.next();
-      throw new NotSent("wrong chain", `The node runs ${chainId}, not ${network.file.chain_id}.`);
-    }
-    const planned = await this.planInTurn(calls, options);
+  private async sendNow(what: Sendable, options: SendOptions): Promise<Included> {
+    const { rpc } = this.chain;
+    await checkChain(this.chain);
+    const planned = await this.planInTurn(what, options);
     await options.onPlanned?.(planned);
-    const pending = await this.sign(planned, options.memo ?? "");
+    const pending = await this.sign(planned, what, options);
     await options.onSigned?.(pending);
     if (!(await submit(rpc, pending, options.onOutbid !== undefined))) options.onUnclear?.(pending);
     const signal = options.signal ?? AbortSignal.timeout(VALID_FOR * 1000);
@@ -149,14 +165,16 @@ export class Sender {
     return included;
   }
 
-  private async planInTurn(calls: Calls, options: SendOptions): Promise<Plan> {
-    const { memo, maxGasPrices, extraGas, gift, wallets, onQueued } = options;
+  private async planInTurn({ calls, appended }: Sendable, options: SendOptions): Promise<Plan> {
+    const { memo, feeGranter, maxGasPrices, extraGas, gift, wallets, onQueued } = options;
     for (let tries = 0; tries < PATIENCE; tries++) {
       // Only for a while, because a test chain can be reset to an earlier block.
       const since = Date.now() - this.last.seen < 30_000 ? this.last.height : 0;
       try {
         return await plan(this.chain, this.address, calls, {
           memo,
+          appended,
+          feeGranter,
           since,
           maxGasPrices,
           extraGas,
@@ -175,30 +193,31 @@ export class Sender {
 
   private async sign(
     { messages, account, gas, fee, deadline, height }: Plan,
-    memo: string,
+    { appended }: Sendable,
+    { memo = "", feeGranter }: SendOptions,
   ): Promise<Pending> {
     const { rpc, network } = this.chain;
     const began = Date.now();
-    const encoded = messages.map((message) => encode(this.address, message));
     // Some nodes report no height with a query.
-    const timeoutHeight = BigInt((height || (await latestBlock(rpc)).height) + VALID_BLOCKS);
+    const after = height || (await latestBlock(rpc)).height;
     const signed = await sign(network, this.signer, {
       account,
-      messages: encoded,
+      messages: encodeAll(this.address, messages, appended),
       memo,
       gas,
       fee,
-      timeoutHeight,
+      feeGranter,
+      timeoutHeight: BigInt(after + VALID_BLOCKS),
     });
     if (Date.now() - began > FRESH_FOR) {
       // The price may have moved or an invoice expired, and failing in a block would cost the fee.
-      await rehearse(rpc, account, messages, memo).catch((error) => {
+      await rehearse(rpc, account, messages, { memo, appended }).catch((error) => {
         if (error instanceof Refused || error instanceof WouldFail) throw error;
       });
     }
     const left = deadline - INCLUSION - (await nextTime(rpc, network));
     if (left < 0)
       throw new NotSent("expired", `The signature took more than ${VALID_FOR - INCLUSION} seconds.`);
-    return { ...signed, sender: this.address, after: height, until: Date.now() + left * 1000 };
+    return { ...signed, sender: this.address, after, until: Date.now() + left * 1000 };
   }
 }

@@ -34,11 +34,12 @@ export async function simulate(
   sequence: number,
   memo = "",
   fee: Coin[] = [],
+  granter = "",
 ): Promise<{ gas: number; events: Event[] }> {
   const signer = { modeInfo: { single: { mode: SignMode.SIGN_MODE_DIRECT } }, sequence: BigInt(sequence) };
   const tx = Tx.fromPartial({
     body: { messages, memo },
-    authInfo: { signerInfos: [signer], fee: { amount: fee } },
+    authInfo: { signerInfos: [signer], fee: { amount: fee, granter } },
     signatures: [new Uint8Array()],
   });
   const data = toHex(SimulateRequest.encode({ txBytes: Tx.encode(tx).finish() }).finish());

@@ -43,7 +43,11 @@ export async function snapshot(rpc: Rpc, network: Network, sender: string, since
 async function accountSince(rpc: Rpc, sender: string, since: number) {
   const newest = await runQuery(rpc, accountOf(sender)).catch((error) => {
     if (!(error instanceof NodeError && /account .*not found/.test(error.message))) throw error;
-    throw new NotSent("no fee", `${sender} has never received a coin, so it cannot pay a fee.`);
+    throw new NotSent(
+      "no fee",
+      `${sender} has never received a coin, so it has no account and cannot pay a fee. From another account, send ` +
+        "it a coin, convert some of its tokens with the token's top_up, or call grantFees and name that feeGranter.",
+    );
   });
   return newest.height < since ? runQuery(rpc, accountOf(sender), since) : newest;
 }
