@@ -245,6 +245,8 @@ test-sim:: build-node
 	MARS_PREVIOUS_NODE=$$(engine/build-previous) && export MARS_PREVIOUS_NODE && $(go_test) $(go_nightly_flags) \
 	    -ldflags '-X github.com/CosmWasm/wasmd/app.Bech32Prefix=mars' -run TestThePreviousRelease ./node
 test-sim:: build-node
+	$(go_test) $(go_nightly_flags) -v -run TwentyRestarts ./node/reindex
+test-sim:: build-node
 	tests=$$(sed -n 's/^func \(Test\w*\).*/\1/p' engine/node/{agreement,crowd,execution,readers}_test.go | paste -sd '|') && \
 	    $(go_test) $(go_flags) -race -run "$$tests" ./node
 

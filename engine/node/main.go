@@ -13,6 +13,7 @@
 //   - health_check.go, health_check_blocks.go, health_check_users.go: whether the chain could go on after those messages
 //   - requests.go, queries.go, ranges.go, simulations.go, embedded_tx.go: serving requests without disturbing a block
 //   - verified.go, database.go: verifying a signature only once, tuning the database, and surviving a crash
+//   - repair_index.go, reindex/: repairing the index of transactions and blocks, at every start and on request
 //   - export.go: exporting the state, and starting a chain from it
 //   - main.go, commands.go, settings.go, godebug.go, genesis.go: the command line and the default settings
 package main
