@@ -10,3 +10,4 @@ pub mod demo;
 pub mod genesis;
 pub mod notes;
 pub mod ready_file;
+pub mod restock;

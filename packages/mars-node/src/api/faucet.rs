@@ -4,7 +4,7 @@
 //! In addition, it accepts bodies of type `text/plain`, because that is the default of `fetch`, and so of
 //! `@cosmjs/faucet-client` 0.34.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -28,7 +28,7 @@ use mars_codec::tx::PubKey;
 use mars_exec::{auth, bank};
 use prost::Message;
 use serde_json::{Value, json};
-use tokio::sync::Mutex;
+use tokio::sync::{Mutex, mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, AllowOrigin, CorsLayer};
 
@@ -64,7 +64,18 @@ pub struct Options {
     pub inclusion: Duration,
     /// The node's RPC address, which the status includes.
     pub node_url: String,
+    pub supplier: Option<Supplier>,
 }
+
+/// Gives the faucet's account more of a coin whenever it has too little for a credit.
+#[derive(Debug, Clone)]
+pub struct Supplier {
+    pub denom: String,
+    pub orders: mpsc::Sender<Order>,
+}
+
+/// The supplier answers once the coins are in a block, or with the reason why they are not.
+pub type Order = oneshot::Sender<Result<(), String>>;
 
 impl Options {
     /// A faucet that pays from the account of `key`, for the node with its RPC at `node_url`, with the
@@ -76,6 +87,7 @@ impl Options {
             cooldown: Duration::from_secs(20),
             inclusion: Duration::from_secs(10),
             node_url: node_url.into(),
+            supplier: None,
         }
     }
 }
@@ -161,6 +173,8 @@ struct Faucet {
     credited: Mutex<HashMap<Vec<u8>, Instant>>,
     /// Held from reading the account's sequence until the transaction is in the mempool.
     sequence_lock: Mutex<()>,
+    /// Held from reading the balance of the supplied coin until its payment is in a block.
+    stock_lock: Mutex<()>,
 }
 
 /// Serves the faucet of `node` on `listener` until `stop`, then finishes the current requests.
@@ -177,6 +191,7 @@ pub fn serve(
             options,
             credited: Mutex::default(),
             sequence_lock: Mutex::default(),
+            stock_lock: Mutex::default(),
         };
         let cors = CorsLayer::new()
             .allow_origin(AllowOrigin::mirror_request())
@@ -243,6 +258,10 @@ async fn credit(State(faucet): State<Arc<Faucet>>, request: Request) -> Result<&
     Ok("ok")
 }
 
+fn covers(balances: &[Coin], credit: &Coin) -> bool {
+    balances.iter().any(|coin| coin.denom == credit.denom && coin.amount >= credit.amount)
+}
+
 fn is_json(headers: &HeaderMap) -> bool {
     let kind = headers.get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
     let kind = kind.split(';').next().unwrap_or_default().trim();
@@ -262,16 +281,22 @@ impl Faucet {
     fn credits(&self, balances: &[Coin]) -> Vec<Coin> {
         match &self.options.credits {
             Some(credits) => credits.clone(),
-            None => balances.iter().map(|coin| Coin::new(&coin.denom, CREDIT)).collect(),
+            None => {
+                let supplied = self.options.supplier.iter().map(|supplier| &supplier.denom);
+                let denoms: BTreeSet<_> = balances.iter().map(|coin| &coin.denom).chain(supplied).collect();
+                denoms.into_iter().map(|denom| Coin::new(denom, CREDIT)).collect()
+            }
         }
     }
 
-    /// The credits that the balance covers.
+    fn supplier_of(&self, credit: &Coin) -> Option<&Supplier> {
+        self.options.supplier.as_ref().filter(|supplier| supplier.denom == credit.denom)
+    }
+
+    /// The credits that the balance or the supplier covers.
     fn available(&self, balances: &[Coin]) -> Vec<Coin> {
-        let enough = |credit: &Coin| {
-            balances.iter().any(|coin| coin.denom == credit.denom && coin.amount >= credit.amount)
-        };
-        self.credits(balances).into_iter().filter(enough).collect()
+        let is_available = |credit: &Coin| covers(balances, credit) || self.supplier_of(credit).is_some();
+        self.credits(balances).into_iter().filter(is_available).collect()
     }
 
     fn status(&self) -> ChainResult<Value> {
@@ -316,9 +341,25 @@ impl Faucet {
         }
         credited.insert(receiver, Instant::now());
         drop(credited);
-        self.pay(to, amount).await.map_err(failed)?;
+        match self.supplier_of(amount) {
+            Some(supplier) => self.restock_and_pay(supplier, to, amount).await,
+            None => self.pay(to, amount).await,
+        }
+        .map_err(failed)?;
         tracing::info!(to, %amount, "the faucet paid");
         Ok(())
+    }
+
+    async fn restock_and_pay(&self, supplier: &Supplier, to: &str, amount: &Coin) -> Result<(), String> {
+        let _stock = self.stock_lock.lock().await;
+        if !covers(&self.balances().map_err(|error| error.to_string())?, amount) {
+            // The supplier signs with the faucet's key.
+            let _locked = self.sequence_lock.lock().await;
+            let (order, answer) = oneshot::channel();
+            supplier.orders.send(order).await.map_err(|error| error.to_string())?;
+            answer.await.map_err(|error| error.to_string())??;
+        }
+        self.pay(to, amount).await
     }
 
     /// Pays `amount`, and waits until the payment is in a block.

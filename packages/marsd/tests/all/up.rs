@@ -10,8 +10,8 @@ use std::net::TcpStream;
 
 use serde_json::{Value, json};
 
-use crate::bench::{DEAD_NODE, Home};
-use crate::start::{FREE_PORTS, Running};
+use crate::bench::{DEAD_NODE, Home, MINTER, TRADER};
+use crate::start::{FREE_PORTS, Running, http};
 
 pub fn up(home: &Home, arguments: &[&str]) -> Running {
     let mut command = home.command(&["up"]);
@@ -27,6 +27,26 @@ fn refusal(home: &Home, arguments: &[&str]) -> String {
 
 fn usdm_of_minter(home: &Home) -> Value {
     home.result(&["query", "token", "balance", "minter", "USDM"])["balance"].clone()
+}
+
+#[test]
+fn the_faucet_mints_usdm_when_it_is_asked() {
+    for arguments in [&[][..], &["--no-convert"]] {
+        let home = Home::deployed();
+        let running = up(&home, arguments);
+        let faucet = running.output["faucet"].as_str().unwrap();
+        let supply = || home.result(&["query", "token", "info", "USDM"])["total_supply"].clone();
+        let mut supplies = vec![supply()];
+        for address in [MINTER, TRADER] {
+            let request = json!({"address": address, "denom": "uusdm"}).to_string();
+            let response = http("POST", &format!("{faucet}/credit"), &request);
+            assert!(response.ends_with("ok"), "{response}");
+            let coins = home.result(&["query", "bank", "balance", address, "uusdm"]);
+            assert_eq!(coins["balance"]["amount"], "10000000");
+            supplies.push(supply());
+        }
+        assert!(supplies[0] != supplies[1] && supplies[1] == supplies[2], "{supplies:?}");
+    }
 }
 
 #[test]

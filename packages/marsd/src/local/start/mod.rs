@@ -65,6 +65,8 @@ pub struct Start {
     /// Time before an address can use the faucet again
     #[arg(long, value_name = "DURATION", value_parser = duration, default_value = FAUCET_COOLDOWN)]
     pub faucet_cooldown: Duration,
+    #[arg(skip)]
+    pub faucet_supplier: Option<faucet::Supplier>,
     /// Write endpoints, chain id and process id to this file (JSON) once the chain is ready; removed when it stops
     #[arg(long, value_name = "FILE")]
     pub ready_file: Option<PathBuf>,
@@ -248,8 +250,8 @@ impl Start {
     fn faucet(&self, node_url: &str) -> Result<faucet::Options, Failure> {
         let key = test_accounts::key("faucet")?.signing_key();
         let credits = self.faucet_credit.clone().map(|credit| credit.0);
-        let cooldown = self.faucet_cooldown;
-        Ok(faucet::Options { credits, cooldown, ..faucet::Options::new(key, node_url) })
+        let (cooldown, supplier) = (self.faucet_cooldown, self.faucet_supplier.clone());
+        Ok(faucet::Options { credits, cooldown, supplier, ..faucet::Options::new(key, node_url) })
     }
 
     fn read_genesis(&self) -> Result<Genesis, Failure> {

@@ -9,6 +9,7 @@ use mars_deploy::deployment::Upload;
 use mars_deploy::test_accounts::{self, LOCAL_CHAIN_ID};
 use mars_devnet::announcement::Announcement;
 use mars_devnet::demo;
+use mars_node::faucet::Supplier;
 use mars_node::{Mining, Node, Retention};
 use tokio::time::{Instant, sleep};
 
@@ -43,6 +44,7 @@ impl Up {
             no_faucet: false,
             faucet_credit: None,
             faucet_cooldown: mars_client::io::moment::duration(FAUCET_COOLDOWN).map_err(Failure::internal)?,
+            faucet_supplier: None,
             ready_file: None,
             log: self.log.clone(),
         })
@@ -60,11 +62,15 @@ impl Up {
 }
 
 impl LocalChain {
-    pub async fn open(up: &Up, globals: &Globals) -> Result<Self, Failure> {
+    pub async fn open(
+        up: &Up,
+        globals: &Globals,
+        faucet_supplier: Option<Supplier>,
+    ) -> Result<Self, Failure> {
         if up.attach {
             return Ok(Self::Attached(attach(&up.ports).await?));
         }
-        Ok(Self::Embedded(up.start()?.launch(globals, up.retention()).await?))
+        Ok(Self::Embedded(Start { faucet_supplier, ..up.start()? }.launch(globals, up.retention()).await?))
     }
 
     pub fn announcement(&mut self) -> &mut Announcement {

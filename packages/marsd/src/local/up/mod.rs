@@ -22,10 +22,12 @@ use mars_deploy::test_accounts::LOCAL_CHAIN_ID;
 use mars_devnet::app::{self, Site};
 use mars_devnet::demo::Console;
 use mars_devnet::ready_file::ReadyFile;
-use mars_devnet::{access, notes};
+use mars_devnet::{access, notes, restock};
 use mars_keeper::{Config, Job, Keeper, price_list};
 use mars_node::admission::Listener;
+use mars_node::faucet::{Order, Supplier};
 use serde_json::json;
+use tokio::sync::mpsc;
 
 use self::chain::LocalChain;
 use self::show::Ready;
@@ -122,13 +124,15 @@ impl Up {
             return Ok(Output::nothing());
         }
         setup.progress("[1/3] starting the chain");
+        let (orders, ordered) = mpsc::channel(1);
+        let supplier = Some(Supplier { denom: restock::USDM.into(), orders }).filter(|_| !self.before_launch);
         let mut chain = tokio::select! {
             () = &mut stop => return Ok(Output::nothing()),
-            chain = LocalChain::open(&self, &setup.globals) => chain?,
+            chain = LocalChain::open(&self, &setup.globals, supplier) => chain?,
         };
         let ended = tokio::select! {
             () = stop => Ok(Output::nothing()),
-            ended = setup.serve(&mut chain, app) => ended,
+            ended = setup.serve(&mut chain, app, ordered) => ended,
         };
         chain.stop().await;
         ended
@@ -219,7 +223,12 @@ impl<'a, C: Console> Setup<'a, C> {
     }
 
     /// Sets up the protocol, and then runs until something fails.
-    async fn serve(&self, chain: &mut LocalChain, app: Listener) -> Outcome {
+    async fn serve(
+        &self,
+        chain: &mut LocalChain,
+        app: Listener,
+        mut orders: mpsc::Receiver<Order>,
+    ) -> Outcome {
         // Only now, because another `marsd up` with the same ports or home may own these files.
         if let Some(path) = &self.up.ready_file {
             ReadyFile::clear(path)?;
@@ -266,8 +275,17 @@ impl<'a, C: Console> Setup<'a, C> {
         let _ready =
             self.up.ready_file.as_deref().map(|path| ReadyFile::write(path, &content)).transpose()?;
         ready.output().print_line(self.user.style()).map_err(Failure::internal)?;
+        let supply_faucet = async {
+            while let Some(order) = orders.recv().await {
+                let minted = async { Ok(restock::mint((self.console)(&self.globals)?).await?) };
+                // The caller may have left.
+                let _ = order.send(Box::pin(minted).await.map_err(|failure: Failure| failure.text()));
+            }
+            std::future::pending().await
+        };
         tokio::select! {
             failure = chain.failure() => Err(failure),
+            never = supply_faucet => never,
             () = feeder.run(&[Job::Feed]) => Err(Failure::internal("the price feeder has stopped")),
             served = app::serve(app, Site { network, node: None }) => {
                 served.map(|()| Output::nothing()).map_err(Failure::internal)
