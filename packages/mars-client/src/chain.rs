@@ -41,12 +41,15 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use self::delivery::Pending;
+pub use self::delivery::Standing;
 pub(crate) use self::delivery::Validity;
 use self::fee_market::Discovery;
+pub use self::lookup::Missing;
 use self::response::{AbciInfo, AbciQuery, AbciResponse, ConsensusState, NodeStatus};
 pub use self::response::{Attribute, BlockResponse, BlockResults, Event};
 use self::rpc::Responder;
 use self::transport::{Call, Transport, Verdict};
+pub(crate) use self::unpaid::last_block;
 use crate::error::{Refused, UNEXPECTED_CONTRACT_RESPONSE};
 use crate::io::http;
 use crate::{Error, Result};
@@ -90,6 +93,8 @@ pub struct Status {
     pub height: u64,
     /// Time of the latest block in seconds since 1970.
     pub block_time: u64,
+    #[serde(skip)]
+    pub block_hash: String,
     pub catching_up: bool,
 }
 
@@ -228,6 +233,7 @@ impl Chain {
             version: node_info.version,
             height: sync_info.latest_block_height,
             block_time: u64::try_from(block_time.unix_timestamp()).unwrap_or(0),
+            block_hash: sync_info.latest_block_hash,
             catching_up: sync_info.catching_up,
         })
     }

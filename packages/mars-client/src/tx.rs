@@ -7,7 +7,7 @@ pub mod authz;
 mod bidding;
 mod gas;
 pub mod message;
-
+mod sent;
 pub mod wasm;
 
 use std::fs::{File, TryLockError};
@@ -29,8 +29,9 @@ use sha2::{Digest, Sha256};
 use tokio::sync::Mutex;
 
 pub(crate) use self::bidding::Bidder;
-pub use self::bidding::{Bidding, Replacement};
+pub use self::bidding::{Bidding, Replacement, offered_fee};
 use self::gas::multiply;
+pub use self::sent::{Sent, Tip};
 use crate::chain::{Chain, Event, Included, Simulation, Validity};
 use crate::error::Refused;
 use crate::io::atomic_file;
@@ -101,6 +102,8 @@ pub struct TxOptions {
 pub enum Progress {
     /// Another client used the sequence. The transaction is signed again with the expected one.
     SequenceCorrected { expected: u64 },
+    /// The transaction is about to be sent. From now on, it can be included even if this process ends.
+    Signed(Sent),
     /// The node has accepted the transaction. It is not in a block yet.
     Broadcast { txhash: String },
     /// The transaction ran out of gas. It is sent again with a higher limit.
@@ -296,7 +299,8 @@ impl Signer {
             if estimate.gas_used.is_none() {
                 self.learn_sequence(&mut account, report).await?;
             }
-            let sent = self.broadcast_at(&mut account, messages, &options.note, &estimate, bidder).await;
+            let sent =
+                self.broadcast_at(&mut account, messages, &options.note, &estimate, bidder, report).await;
             if !matches!(sent, Err(Error::NotIncluded { .. })) || corrections.next().is_none() {
                 return sent.inspect(|txhash| report(Progress::Broadcast { txhash: txhash.clone() }));
             }
@@ -347,6 +351,16 @@ impl Signer {
         };
         let txhash = self.submit(messages, &again, bidder, report).await.or_else(Error::into_pending)?;
         self.chain.follow(&txhash, bidder, limit).await?.success()
+    }
+
+    /// Like [`Chain::wait`], but replaces the transaction as far as `bidding` allows.
+    pub async fn follow(
+        &self,
+        txhash: &str,
+        bidding: Option<&Bidding<'_>>,
+        limit: Duration,
+    ) -> Result<Included> {
+        self.chain.follow(txhash, bidding.map(|bidding| Bidder { signer: self, bidding }), limit).await
     }
 
     async fn estimate_at(
@@ -445,6 +459,7 @@ impl Signer {
         note: &str,
         estimate: &Estimate,
         bidder: Option<Bidder<'_>>,
+        report: &(dyn Fn(Progress) + Sync),
     ) -> Result<String> {
         let at = self.account(account).await?;
         let status = self.chain.status().await?;
@@ -455,14 +470,14 @@ impl Signer {
         };
         let last_block = blocks.map(|blocks| status.height.saturating_add(blocks).max(1));
         let bytes = self.sign(body(messages, note, last_block.unwrap_or(0)), self.fee(estimate), at)?;
-        let sender = self.address.to_string();
-        let validity = Validity {
-            sender,
-            public_key: self.packed_key(),
-            sequence: at.sequence,
-            signed_after: status.height,
-            last_block,
+        let sent = Sent {
+            chain_id: self.chain_id.clone(),
+            sender: self.address.to_string(),
+            bytes: bytes.clone().into(),
+            signed_after: Tip { height: status.height, hash: status.block_hash, time: status.block_time },
         };
+        let validity = Validity::of(&sent)?;
+        report(Progress::Signed(sent));
         // Unless a node accepts the transaction, the next sequence is unknown.
         *account = None;
         let txhash = self.chain.deliver(bytes, Some(validity), bidder).await?;

@@ -297,6 +297,7 @@ mod tests {
             replaces: String::new(),
             fee: Uint128::new(fee),
             denom: "umars".into(),
+            bytes: vec![],
         };
         let offers = Offers { first: Uint128::new(10), raised: vec![version("B", 20), version("C", 30)] };
         let failed = |txhash: &str| {

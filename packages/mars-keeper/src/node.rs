@@ -60,6 +60,7 @@ mod tests {
             version: String::new(),
             height: 5,
             block_time,
+            block_hash: String::new(),
             catching_up,
         };
         let check = |status: &Status| check(status, "mars-1", Duration::from_secs(30), 1_000);

@@ -31,11 +31,12 @@ use std::sync::OnceLock;
 
 use clap::CommandFactory;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
+use serde_json::Value;
 
-use crate::cli::Cli;
+use crate::cli::{Cli, Command};
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::output::{OutputFormat, Style};
+use crate::output::{Output, OutputFormat, Style};
 
 /// Runs the command that the arguments of this process name. `app_files` are those of the web app.
 #[tokio::main]
@@ -47,21 +48,34 @@ pub async fn run(app_files: mars_devnet::app::AppFiles) -> ExitCode {
         Err(e) => return print_clap_error(e),
     };
     let (style, globals) = (cli.globals.style(), cli.globals.clone());
+    let sends = matches!(cli.command, Command::Tx(_));
     let context = OnceLock::new();
-    let failure = match cli::run(cli, &context).await {
-        Ok(shown) => match shown.print(style) {
-            Ok(()) => return ExitCode::SUCCESS,
-            // The reader closed the pipe, like `head`.
-            Err(e) if e.kind() == std::io::ErrorKind::BrokenPipe => return ExitCode::SUCCESS,
-            Err(e) => {
-                Failure::from(mars_client::Error::Internal(format!("the result cannot be written: {e}")))
-            }
-        },
-        Err(failure) => failure,
-    };
-    let context = context.into_inner().or_else(|| Context::new(globals).ok());
-    failure.print(style, context.as_ref().map(|context| (&**context, &*context.subject)));
-    ExitCode::from(failure.exit_code())
+    let outcome = cli::run(cli, &context).await.map(|shown| print(&shown, style, sends));
+    let is_reported = !matches!(outcome, Ok(Err(_)));
+    let outcome = outcome.flatten();
+    let context =
+        context.into_inner().or_else(|| outcome.as_ref().err().and_then(|_| Context::new(globals).ok()));
+    if let Err(failure) = &outcome {
+        let about = context.as_ref().map(|context| (&**context, &*context.subject));
+        failure.print(style, about, context.as_ref().and_then(|context| context.record.unsettled()).as_ref());
+    }
+    if let Some(context) = context
+        && let Err(error) = context.record.close(is_reported)
+    {
+        let folder = context.record.folder().display();
+        context.warn(format!("the next equal command will count as a retry, because of {folder}: {error}"));
+    }
+    outcome.map_or_else(|failure| ExitCode::from(failure.exit_code()), |()| ExitCode::SUCCESS)
+}
+
+fn print(shown: &Output, style: Style, sends: bool) -> Result<(), Failure> {
+    match (shown.print(style), shown.json().get("txhash").and_then(Value::as_str)) {
+        (Ok(()), _) => Ok(()),
+        // The reader closed the pipe, like `head`.
+        (Err(error), _) if error.kind() == std::io::ErrorKind::BrokenPipe => Ok(()),
+        (Err(error), Some(txhash)) if sends => Err(Failure::Unwritten { txhash: txhash.into(), error }),
+        (Err(error), _) => Err(Failure::internal(format!("the result cannot be written: {error}"))),
+    }
 }
 
 /// The tree of all commands.
@@ -95,7 +109,7 @@ fn print_clap_error(error: clap::Error) -> ExitCode {
         _ if OutputFormat::of_raw_arguments(std::env::args()) == OutputFormat::Json => {
             let text = without_globals(error).to_string();
             let text = text.trim_start_matches("error: ").trim_end().to_string();
-            Failure::from(mars_client::Error::Usage(text)).print(Style::Json, None);
+            Failure::from(mars_client::Error::Usage(text)).print(Style::Json, None, None);
             return code;
         }
         _ => cli::suggest::other_commands(without_globals(error), &Cli::command()),

@@ -1,9 +1,12 @@
 //! Takes a signed transaction to one of three outcomes: included, certainly not included, or unknown.
 //!
 //! What is sent again is the same bytes, or a replacement with the same sequence, so a chain executes the messages
-//! at most once. That a node does not find a transaction proves nothing, because the node may lag. There are two
-//! proofs: its sequence is unused after its last block, or a block shows another transaction that has used
-//! that sequence. A failure without a fee is no proof either; see [`super::unpaid`].
+//! at most once. That a node does not find a transaction proves nothing, because the node may lag. There are three
+//! proofs: its sequence is unused after its last block, a block shows another transaction that has used that
+//! sequence, or it is in none of the blocks that could include it. A failure without a fee is no proof either; see
+//! [`super::unpaid`].
+
+mod earlier;
 
 use std::time::Duration;
 
@@ -13,12 +16,13 @@ use cosmrs::Any;
 use serde_json::json;
 use tokio::time::{Instant, sleep, timeout};
 
+pub use self::earlier::Standing;
 use super::lookup::parse_hash;
-use super::unpaid::{claims, last_block};
+use super::unpaid::{claims, last_block, signers};
 use super::{Chain, Included, POLL_INTERVAL};
 use crate::chain::response::Broadcast;
 use crate::chain::transport::{Call, Unanswered, Verdict, locked};
-use crate::tx::Bidder;
+use crate::tx::{Bidder, Sent};
 use crate::{Error, Refused, Result, tx};
 
 const MAX_POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -50,6 +54,20 @@ pub(crate) struct Validity {
     pub last_block: Option<u64>,
 }
 
+impl Validity {
+    pub fn of(Sent { sender, bytes, signed_after, .. }: &Sent) -> Result<Self> {
+        let signer = signers(bytes).into_iter().next();
+        let signer = signer.ok_or_else(|| Error::config(format!("{} has no signer", tx::hash(bytes))))?;
+        Ok(Self {
+            sender: sender.clone(),
+            public_key: signer.public_key,
+            sequence: signer.sequence,
+            signed_after: signed_after.height,
+            last_block: last_block(bytes),
+        })
+    }
+}
+
 /// A transaction whose outcome is not known yet.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Pending {
@@ -63,6 +81,8 @@ pub(super) struct Pending {
     validity: Option<Validity>,
     /// The last block that has been read.
     searched: Option<u64>,
+    /// Whether a block that could contain it was not available.
+    is_pruned: bool,
     /// What last went wrong with a node.
     trouble: Option<String>,
     /// Whether the latest version was refused for lack of room at its fee.
@@ -74,6 +94,11 @@ pub(super) struct Pending {
 }
 
 impl Pending {
+    fn new(bytes: Vec<u8>, validity: Option<Validity>) -> Self {
+        let searched = validity.as_ref().map(|validity| validity.signed_after.saturating_sub(SEARCH_MARGIN));
+        Self { txhash: tx::hash(&bytes), bytes: Some(bytes), validity, searched, ..Self::default() }
+    }
+
     fn has_version(&self, txhash: &str) -> bool {
         self.replaced.iter().chain([&self.txhash]).any(|version| version.eq_ignore_ascii_case(txhash))
     }
@@ -160,14 +185,7 @@ impl Chain {
         validity: Option<Validity>,
         bidder: Option<Bidder<'_>>,
     ) -> Result<String> {
-        let searched = validity.as_ref().map(|validity| validity.signed_after.saturating_sub(SEARCH_MARGIN));
-        let mut pending = Pending {
-            txhash: tx::hash(&bytes),
-            bytes: Some(bytes),
-            validity,
-            searched,
-            ..Pending::default()
-        };
+        let mut pending = Pending::new(bytes, validity);
         pending.trouble = loop {
             match self.offer(&pending).await {
                 Ok(doubt) => break doubt,
@@ -329,7 +347,10 @@ impl Chain {
                     return Ok(Some(found));
                 }
             }
-            return self.search(pending, height).await;
+            let found = self.search(pending, last_block.map_or(height, |last| last.min(height))).await?;
+            if found.is_some() || pending.is_pruned {
+                return Ok(found);
+            }
         }
         match last_block {
             Some(last) if height >= last => {
@@ -360,7 +381,9 @@ impl Chain {
                     }
                 }
                 Ok(None) => {}
-                Err(Error::NotFound(pruned)) if pruned.contains("lowest height is") => {}
+                Err(Error::NotFound(pruned)) if pruned.contains("lowest height is") => {
+                    pending.is_pruned |= validity.as_ref().is_none_or(|own| height > own.signed_after);
+                }
                 Err(error) => return Err(error),
             }
             pending.searched = Some(height);

@@ -11,7 +11,7 @@ use super::{Chain, Event};
 use crate::{Error, Result};
 
 /// The most headers that a node returns at once.
-const HEADERS: u64 = 20;
+pub(super) const HEADERS: u64 = 20;
 /// Well below what a public node's proxy admits from one client.
 pub(crate) const PARALLEL_REQUESTS: usize = 8;
 
@@ -62,8 +62,20 @@ impl Chain {
         Ok(heights.start)
     }
 
+    /// The hash of a block. Fails with `NotFound` if the node lacks it.
+    pub async fn block_hash(&self, height: u64) -> Result<String> {
+        Ok(self.metas(height..=height).await?.pop().map(|meta| meta.block_id.hash).unwrap_or_default())
+    }
+
     /// The height and time of every block in the range.
     async fn headers(&self, range: RangeInclusive<u64>) -> Result<Vec<(u64, u64)>> {
+        let entry =
+            |BlockMeta { header, .. }| (header.height, header.time.unix_timestamp().try_into().unwrap_or(0));
+        Ok(self.metas(range).await?.into_iter().map(entry).collect())
+    }
+
+    /// Describes up to [`HEADERS`] blocks, newest first.
+    pub(super) async fn metas(&self, range: RangeInclusive<u64>) -> Result<Vec<BlockMeta>> {
         let params = json!({"minHeight": range.start().to_string(), "maxHeight": range.end().to_string()});
         let lacks =
             || Error::NotFound(format!("the node lacks blocks from {} to {}", range.start(), range.end()));
@@ -76,9 +88,7 @@ impl Chain {
         if !block_metas.iter().rev().map(|meta| meta.header.height).eq(range.clone()) {
             return Err(lacks());
         }
-        let entry =
-            |BlockMeta { header }| (header.height, header.time.unix_timestamp().try_into().unwrap_or(0));
-        Ok(block_metas.into_iter().map(entry).collect())
+        Ok(block_metas)
     }
 
     /// The events of a block outside its transactions, such as the end of an unbonding.

@@ -26,6 +26,8 @@ pub(crate) struct SyncInfo {
     #[serde(deserialize_with = "number")]
     pub latest_block_height: u64,
     pub latest_block_time: String,
+    #[serde(default)]
+    pub latest_block_hash: String,
     #[serde(default, deserialize_with = "number")]
     pub earliest_block_height: u64,
     pub catching_up: bool,
@@ -96,7 +98,16 @@ pub(crate) struct Blockchain {
 
 #[derive(Deserialize)]
 pub(crate) struct BlockMeta {
+    #[serde(default)]
+    pub block_id: BlockId,
+    #[serde(deserialize_with = "number")]
+    pub num_txs: u64,
     pub header: Header,
+}
+
+#[derive(Default, Deserialize)]
+pub(crate) struct BlockId {
+    pub hash: String,
 }
 
 #[derive(Deserialize)]

@@ -83,7 +83,10 @@ impl Chain {
     }
 
     pub(super) async fn is_used(&self, sender: &str, sequence: u64, height: u64) -> Result<bool> {
-        Ok(self.clone().at(Some(height)).account(sender).await?.sequence > sequence)
+        match self.clone().at(Some(height)).account(sender).await {
+            Err(Error::NotFound(why)) if why.contains(sender) => Ok(false),
+            account => Ok(account?.sequence > sequence),
+        }
     }
 
     /// The oldest state that the nodes keep in which the sequence is used, as it is in the state `used`.
@@ -114,11 +117,11 @@ pub(super) fn claims(bytes: &[u8], key: Option<&Any>, sequence: u64) -> bool {
 }
 
 /// The last block that can include a transaction, if it expires.
-pub(super) fn last_block(bytes: &[u8]) -> Option<u64> {
+pub(crate) fn last_block(bytes: &[u8]) -> Option<u64> {
     Some(Tx::decode(bytes).ok()?.body?.timeout_height).filter(|last| *last > 0)
 }
 
-fn signers(bytes: &[u8]) -> Vec<SignerInfo> {
+pub(super) fn signers(bytes: &[u8]) -> Vec<SignerInfo> {
     Tx::decode(bytes).ok().and_then(|tx| tx.auth_info).unwrap_or_default().signer_infos
 }
 

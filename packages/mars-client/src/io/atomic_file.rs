@@ -19,7 +19,7 @@ use crate::{Error, Result};
 pub const PUBLIC: u32 = 0o644;
 
 /// Creates `folder` and its parents, readable only by their owner.
-pub(crate) fn private_folder(folder: &Path) -> io::Result<()> {
+pub fn private_folder(folder: &Path) -> io::Result<()> {
     fs::DirBuilder::new().recursive(true).mode(0o700).create(folder)
 }
 
@@ -146,7 +146,7 @@ fn folder_of(path: &Path) -> &Path {
 }
 
 /// Makes the names in a folder durable, unless it is unreadable or its file system cannot do that.
-fn sync(folder: &Path) -> io::Result<()> {
+pub fn sync(folder: &Path) -> io::Result<()> {
     File::open(folder).and_then(|folder| folder.sync_all()).or_else(|error| match error.kind() {
         ErrorKind::PermissionDenied | ErrorKind::InvalidInput | ErrorKind::Unsupported => Ok(()),
         _ => Err(error),

@@ -6,5 +6,6 @@ pub mod document;
 pub mod http;
 pub mod json;
 pub mod moment;
+pub mod source;
 pub mod substitution;
 pub mod text;

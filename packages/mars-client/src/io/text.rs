@@ -1,9 +1,9 @@
 //! Reads text files as editors, spreadsheets and shells save them, and quotes untrusted text.
 
-use std::fs;
-use std::io::{self, Read};
+use std::io;
 use std::path::Path;
 
+use super::source;
 use crate::{Error, Result};
 
 /// The first bytes of .xlsx, .ods and .numbers files, and of .xls files.
@@ -22,13 +22,7 @@ pub struct TextError {
 /// # Errors
 /// `Config` if the file does not exist or cannot be decoded.
 pub fn read(what: &str, path: &Path) -> Result<String> {
-    let bytes = if path.as_os_str() == "-" {
-        let mut bytes = Vec::new();
-        io::stdin().read_to_end(&mut bytes).map(|_| bytes)
-    } else {
-        fs::read(path)
-    };
-    let bytes = bytes.map_err(|error| match error.kind() {
+    let bytes = source::read(path).map_err(|error| match error.kind() {
         io::ErrorKind::NotFound => Error::Config(format!("{} does not exist", describe_file(what, path))),
         _ => file_error(what, path, &error),
     })?;

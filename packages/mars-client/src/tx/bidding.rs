@@ -8,8 +8,9 @@ use cosmrs::proto::cosmos::tx::v1beta1::{AuthInfo, Fee, TxRaw};
 use cosmwasm_std::{Decimal, Uint128};
 use prost::Message;
 
-use super::{AccountState, Signer, hash};
+use super::{AccountState, Gas, Signer, TxOptions, hash};
 use crate::network::GasPrice;
+use crate::{Error, Result};
 
 /// The Mars chain takes a replacement only if it pays a tenth more.
 const MIN_RAISE: Decimal = Decimal::percent(110);
@@ -31,6 +32,8 @@ pub struct Replacement {
     /// In base units of `denom`.
     pub fee: Uint128,
     pub denom: String,
+    /// The signed transaction.
+    pub bytes: Vec<u8>,
 }
 
 #[derive(Clone, Copy)]
@@ -45,9 +48,7 @@ impl Bidder<'_> {
     /// Unpaid bids can crowd a mempool without moving the market's price, so a fee that is crowded out at least doubles.
     pub async fn replacement(self, waiting: &[u8], is_crowded_out: bool) -> Option<Vec<u8>> {
         let Self { signer, bidding } = self;
-        let TxRaw { body_bytes, auth_info_bytes, .. } = TxRaw::decode(waiting).ok()?;
-        let auth = AuthInfo::decode(auth_info_bytes.as_slice()).ok()?;
-        let (sequence, old) = (auth.signer_infos.first()?.sequence, auth.fee?);
+        let old = offered_fee(waiting)?;
         let [Coin { denom, amount: offered }] = old.amount.as_slice() else { return None };
 
         let market = signer.chain.market_gas_price(denom).await.ok()??;
@@ -59,16 +60,55 @@ impl Bidder<'_> {
             return None;
         }
         let fee = Fee { amount: vec![Coin { denom: denom.clone(), amount: amount.to_string() }], ..old };
-
-        let account = signer.account(&mut None).await.ok().filter(|account| account.sequence <= sequence)?;
-        // The messages may need the coins of the higher fee, or may have missed their deadline by now.
-        signer.simulate_at(&mut Some(account), body_bytes.clone(), fee.clone(), &|_| {}).await.ok()?;
-
-        let bytes = signer.sign(body_bytes, fee, AccountState { sequence, ..account }).ok()?;
-        let replacement =
-            Replacement { txhash: hash(&bytes), replaces: hash(waiting), fee: amount, denom: denom.clone() };
-        (bidding.approve)(&replacement).then_some(bytes)
+        let replacement = signer.with_fee(waiting, fee).await.ok()??;
+        (bidding.approve)(&replacement).then_some(replacement.bytes)
     }
+}
+
+impl Signer {
+    /// A new version of a waiting transaction, if `options` offer more of a coin, or another account now pays.
+    ///
+    /// # Errors
+    /// If that version would fail.
+    pub async fn replacement(&self, waiting: &[u8], options: &TxOptions) -> Result<Option<Replacement>> {
+        let old = offered_fee(waiting).unwrap_or_default();
+        let gas_limit = match options.gas {
+            Gas::Auto { .. } => old.gas_limit,
+            Gas::Exactly(limit) => limit,
+        };
+        let fee = Fee { gas_limit, ..self.paying(options.fee.for_gas(gas_limit)?) };
+        let offered = |fee: &Fee, denom: &str| {
+            fee.amount
+                .iter()
+                .find(|coin| coin.denom == denom)
+                .and_then(|coin| coin.amount.parse::<u128>().ok())
+        };
+        let is_higher = fee.amount.iter().any(|coin| offered(&fee, &coin.denom) > offered(&old, &coin.denom));
+        if is_higher || fee.granter != old.granter { self.with_fee(waiting, fee).await } else { Ok(None) }
+    }
+
+    /// None if the transaction's sequence is used by now.
+    async fn with_fee(&self, waiting: &[u8], fee: Fee) -> Result<Option<Replacement>> {
+        let TxRaw { body_bytes, auth_info_bytes, .. } = TxRaw::decode(waiting).map_err(Error::internal)?;
+        let signers = AuthInfo::decode(auth_info_bytes.as_slice()).map_err(Error::internal)?.signer_infos;
+        let account = self.account(&mut None).await?;
+        let Some(sequence) = signers.first().map(|it| it.sequence).filter(|it| *it >= account.sequence)
+        else {
+            return Ok(None);
+        };
+        // The messages may need the coins of the higher fee, or may have missed their deadline by now.
+        self.simulate_at(&mut Some(account), body_bytes.clone(), fee.clone(), &|_| {}).await?;
+
+        let Coin { denom, amount } = fee.amount.first().cloned().unwrap_or_default();
+        let bytes = self.sign(body_bytes, fee, AccountState { sequence, ..account })?;
+        let fee = amount.parse().unwrap_or_default();
+        Ok(Some(Replacement { txhash: hash(&bytes), replaces: hash(waiting), fee, denom, bytes }))
+    }
+}
+
+/// The fee of a signed transaction.
+pub fn offered_fee(tx: &[u8]) -> Option<Fee> {
+    AuthInfo::decode(TxRaw::decode(tx).ok()?.auth_info_bytes.as_slice()).ok()?.fee
 }
 
 fn is_raise(offered: Uint128, fee: Uint128) -> bool {

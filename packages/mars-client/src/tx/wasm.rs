@@ -45,7 +45,7 @@ pub fn predict_address(checksum: &[u8], creator: &AccountId, salt: &[u8]) -> Res
 /// Reads a wasm file, which can be compressed with gzip.
 pub fn read(file: &Path) -> Result<Vec<u8>> {
     let wrong = |e: &dyn std::fmt::Display| Error::Config(format!("wasm file {}: {e}", file.display()));
-    let bytes = std::fs::read(file).map_err(|e| wrong(&e))?;
+    let bytes = crate::io::source::read(file).map_err(|e| wrong(&e))?;
     match bytes.starts_with(&[0x1f, 0x8b]) {
         true => decompress(&bytes).map_err(|e| wrong(&e)),
         false => Ok(bytes),

@@ -2,6 +2,7 @@
 
 pub mod completions;
 mod console;
+mod fingerprint;
 pub mod help;
 pub mod man;
 pub mod query;
@@ -12,8 +13,9 @@ use std::sync::OnceLock;
 
 use clap::builder::styling::{AnsiColor, Styles};
 use clap::parser::ValueSource;
-use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand};
 
+use self::fingerprint::Invocation;
 use crate::account::keys;
 use crate::context::{Context, Globals};
 use crate::contracts::airdrop;
@@ -24,6 +26,7 @@ use crate::failure::{Failure, Outcome, explain};
 use crate::local::{app, dev, start, up};
 use crate::operate::{chain, deploy, doctor, keeper, network};
 use crate::output::Output;
+use crate::submit::retry;
 
 pub const STYLES: Styles = Styles::styled()
     .header(AnsiColor::Yellow.on_default().bold())
@@ -59,7 +62,7 @@ Exit codes:
     5  not found
     6  rejected before it was included in a block (by a check or simulation): nothing happened
     7  included in a block, but failed: the fee was charged, nothing else happened
-    8  not included in a block in time: it may still be, check the hash
+    8  not included in a block in time: it may still be; run the same command again
     9  you declined
    10  a check or marsd doctor found problems
   130  interrupted
@@ -75,6 +78,9 @@ pub struct Cli {
     pub globals: Globals,
     #[command(subcommand)]
     pub command: Command,
+    /// The arguments in a form that is the same for all commands.
+    #[arg(skip)]
+    matches: ArgMatches,
 }
 
 impl Cli {
@@ -88,7 +94,7 @@ impl Cli {
         {
             cli.globals.chain_id = None;
         }
-        Ok(cli)
+        Ok(Self { matches, ..cli })
     }
 }
 
@@ -160,7 +166,7 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
         Command::Keys(keys) => keys.run(context()?),
         Command::Query(query) => query.run(context()?).await,
         Command::Invoice(invoice) => invoice.run(context()?).await,
-        Command::Tx(tx) => tx.run(context()?).await,
+        Command::Tx(tx) => once(*tx, &cli.matches, context()?).await,
         Command::Wasm(wasm) => wasm.run(),
         Command::Airdrop(airdrop) => airdrop.run(context()?).await,
         Command::Drop(drop) => drop.run(context()?),
@@ -177,6 +183,20 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
         Command::Version => Ok(Output::plain(env!("CARGO_PKG_VERSION"))),
     };
     with_skipped(outcome, used.get().map_or(0, |context| context.printer.take_skipped()))
+}
+
+/// Runs a command that sends a transaction, unless an earlier run has already sent it.
+async fn once(tx: tx::Tx, matches: &ArgMatches, context: &Context) -> Outcome {
+    // Without its key, the command fails by itself.
+    if let Some(invocation) = Invocation::of(matches)
+        && let Ok(account) = invocation.tx.signer(context)
+    {
+        let fingerprint = invocation.fingerprint(context, &account);
+        if let Some(shown) = Box::pin(retry::take_up(context, &invocation.tx, fingerprint)).await? {
+            return Ok(shown);
+        }
+    }
+    tx.run(context).await
 }
 
 /// A command that has skipped a part of its job shows its result, and then fails.

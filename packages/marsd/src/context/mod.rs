@@ -5,6 +5,7 @@ mod delegators;
 mod globals;
 mod keyring;
 mod notices;
+pub mod record;
 
 use std::io::{self, IsTerminal, Write};
 use std::ops::Deref;
@@ -25,6 +26,7 @@ use crate::output::OutputFormat;
 use crate::output::printer::Printer;
 
 pub use self::globals::Globals;
+use self::record::Record;
 
 type Result<T, E = Failure> = std::result::Result<T, E>;
 
@@ -43,6 +45,7 @@ pub struct Context {
     mars: Mars,
     pub subject: Arc<Subject>,
     pub printer: Arc<Printer>,
+    pub record: Arc<Record>,
     pub globals: Globals,
 }
 
@@ -79,7 +82,8 @@ impl Context {
             if is_explicit || network_path.exists() { Some(Network::load(&network_path)?) } else { None };
         let mars = Mars::open(network_path, network, globals.node.as_deref(), globals.chain_id.clone())?;
         let printer = Arc::new(Printer::new(Some(globals.style())));
-        Ok(Self { home, mars, subject: Arc::default(), printer, globals })
+        let record = Arc::new(Record::new(&home));
+        Ok(Self { home, mars, subject: Arc::default(), printer, record, globals })
     }
 
     /// The same command, with another connection to the chain.

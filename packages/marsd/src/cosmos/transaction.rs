@@ -1,6 +1,6 @@
 use clap::Args;
 use mars_client::Error;
-use mars_client::chain::{Chain, Included};
+use mars_client::chain::{Chain, Included, Missing};
 use mars_format::figures::{rfc3339, utc};
 use serde_json::Value;
 
@@ -15,11 +15,19 @@ use crate::submit::replacements;
 pub struct Transaction {
     /// Transaction hash
     pub hash: String,
+    /// The last block that can include it, as named after a timeout; exit code 5 then means that it never will be
+    #[arg(long, value_name = "HEIGHT")]
+    pub last_block: Option<u64>,
 }
 
 impl Transaction {
     pub async fn run(self, context: &Context) -> Outcome {
-        let tx = find(context.chain(), &self.hash, &replacements::versions(context, &self.hash)?).await?;
+        let versions = replacements::versions(context, &self.hash)?;
+        let records = context.record.of_transaction(&versions)?;
+        let last_block = self.last_block.or_else(|| records.first()?.sent.last_block());
+        let found = included_version(context.chain(), &versions, last_block).await?;
+        let tx = found.map_err(|missing| self.not_found(&missing, last_block))?;
+        context.record.answer(records);
         let (messages, note) = contents(&tx.tx);
         // The index outlives the blocks that a node has pruned.
         let time = context.chain().time_of(tx.height).await.ok();
@@ -43,6 +51,23 @@ impl Transaction {
         let text = format!("{}\n{}", fields(rows), list(&["event", "attributes"], events));
         Ok(Output::new(whole_json(&tx, time), text))
     }
+
+    /// Says only what was read: an index can have holes, and a node can lag or be pruned.
+    fn not_found(&self, Missing { read, latest }: &Missing, last_block: Option<u64>) -> Error {
+        let (txhash, blocks) = (self.hash.clone(), format!("blocks {} to {}", read.start(), read.end()));
+        let advice = match last_block {
+            Some(last) if last > *latest && self.last_block.is_some() => {
+                return Error::Unconfirmed { txhash, reason: format!("it is not in {blocks}"), last_block };
+            }
+            None if *read.start() > 1 => {
+                "; an index can have holes, so add --last-block before you pay again"
+            }
+            _ => "",
+        };
+        Error::NotFound(format!(
+            "transaction {txhash} is not in {blocks}, nor in the node's index up to block {latest}{advice}"
+        ))
+    }
 }
 
 /// A transaction with its contents, and the time of its block.
@@ -61,29 +86,19 @@ pub fn time_text(time: Option<u64>) -> String {
     time.map_or_else(|| "unknown: the node did not return its block".into(), utc)
 }
 
-/// A node that lags or is pruned does not know every transaction, so the error says how far it has got.
-async fn find(chain: &Chain, hash: &str, versions: &[String]) -> Result<Included, Error> {
-    if let Some(tx) = included_version(chain, versions).await? {
-        return Ok(tx);
-    }
-    // The height is only meaningful if it was read before the lookup.
-    let height = chain.status().await?.height;
-    included_version(chain, versions).await?.ok_or_else(|| {
-        Error::NotFound(format!(
-            "no block contains transaction {hash}, among those that the node keeps up to block {height}"
-        ))
-    })
-}
-
 /// The version that the chain has executed. Without one, a refusal counts only if it has met every version.
-async fn included_version(chain: &Chain, versions: &[String]) -> Result<Option<Included>, Error> {
+async fn included_version(
+    chain: &Chain,
+    versions: &[String],
+    last_block: Option<u64>,
+) -> Result<Result<Included, Missing>, Error> {
     let mut unpaid = Vec::new();
     for hash in versions.iter().rev() {
-        match chain.tx(hash).await {
-            Ok(Some(tx)) if tx.used_its_sequence() => return Ok(Some(tx)),
+        match chain.tx_until(hash, last_block).await {
+            Ok(Ok(tx)) if tx.used_its_sequence() => return Ok(Ok(tx)),
             other => unpaid.push(other),
         }
     }
     let unpaid: Vec<_> = unpaid.into_iter().collect::<Result<_, _>>()?;
-    Ok(unpaid.into_iter().reduce(Option::and).flatten())
+    unpaid.into_iter().reduce(Result::and).ok_or_else(|| Error::internal("a transaction has no version"))
 }

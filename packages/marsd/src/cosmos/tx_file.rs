@@ -15,7 +15,7 @@ use mars_format::tx_file::multisig::Multisig;
 use crate::context::Context;
 use crate::cosmos::wasm::show::{new_contract, stored_code};
 use crate::failure::Outcome;
-use crate::receipt::tx::{accepted, report_progress, with_receipt};
+use crate::receipt::tx::{accepted, report_progress, report_sent, with_receipt};
 use crate::receipt::tx_file::explained;
 
 #[derive(Debug, Args)]
@@ -54,6 +54,7 @@ impl Broadcast {
             context.warn("if this file was sent before, it may still be executed; sign it again only with its sequence");
             return Err(context.declined(reason));
         }
+        report_sent(context, &txhash);
         match context.chain().broadcast(bytes).await {
             Ok(()) => report_progress(context, Progress::Broadcast { txhash: txhash.clone() }),
             Err(Error::Unconfirmed { .. }) if !self.no_wait => {}

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 
 use mars_client::keyring::KeyringError;
 use mars_client::proposal::{DryRun, Simulated};
+use mars_client::tx::Sent;
 use mars_client::{Error, Kind, Mars, Refused};
 use mars_format::declined::{Explained, recipient_hint};
 use mars_format::meaning;
@@ -42,7 +43,17 @@ pub enum Failure {
         message: String,
         hint: String,
     },
-
+    /// An earlier run of the command has or may have succeeded, and this one may be meant as a new payment. Nothing
+    /// was signed.
+    Earlier {
+        txhash: String,
+        message: String,
+    },
+    /// The transaction has succeeded, or a node has accepted it, but standard output did not take the receipt.
+    Unwritten {
+        txhash: String,
+        error: std::io::Error,
+    },
     /// The user did not confirm.
     Cancelled,
     /// A check did not find what it looked for. Its result still goes to standard output.
@@ -124,7 +135,8 @@ impl Failure {
             Self::WouldRefuse { .. } | Self::Proposal(_) | Self::Wasm { .. } | Self::Guarded { .. } => 6,
             Self::Missing { .. } => 5,
             Self::Cancelled => 9,
-            Self::Problems { .. } => 10,
+            Self::Unwritten { .. } => 3,
+            Self::Problems { .. } | Self::Earlier { .. } => 10,
         }
     }
 
@@ -136,7 +148,8 @@ impl Failure {
             }
             Self::Missing { .. } => Kind::NotFound.as_str(),
             Self::Cancelled => "declined",
-            Self::Problems { .. } => "problems",
+            Self::Unwritten { .. } => Kind::Config.as_str(),
+            Self::Problems { .. } | Self::Earlier { .. } => "problems",
         }
     }
 
@@ -172,7 +185,14 @@ impl Failure {
                 dry_run.text
             ),
             Self::Wasm { file, error } => format!("the chain would reject {}: {error}", file.display()),
-            Self::Guarded { message, .. } | Self::Missing { message, .. } => message.clone(),
+            Self::Guarded { message, .. } | Self::Missing { message, .. } | Self::Earlier { message, .. } => {
+                message.clone()
+            }
+            Self::Unwritten { txhash, error } => {
+                format!(
+                    "the chain has taken transaction {txhash}, but its receipt cannot be written: {error}"
+                )
+            }
             Self::Cancelled => "declined; nothing was signed".into(),
             Self::Problems { found: 1, .. } => "1 problem found".into(),
             Self::Problems { found, .. } => format!("{found} problems found"),
@@ -219,6 +239,12 @@ impl Failure {
             }
             Self::Wasm { error, .. } => return Some(error.fix().into()),
             Self::Guarded { hint, .. } => return Some(hint.clone()),
+            Self::Earlier { txhash, .. } => {
+                return Some(format!(
+                    "nothing new was sent; check marsd query tx {txhash}, because the next run will send a new one"
+                ));
+            }
+            Self::Unwritten { txhash, .. } => return Some(format!("marsd query tx {txhash} shows it")),
             _ => return None,
         };
         let hint = match error.as_ref() {
@@ -271,10 +297,25 @@ impl Failure {
         }
     }
 
+    /// The advice after a timeout, if the command has a record of its transaction.
+    fn retry_hint(&self, unsettled: &Sent) -> Option<String> {
+        let Self::Client(error) = self else { return None };
+        let (Error::TimedOut { txhash, .. } | Error::Unconfirmed { txhash, .. }) = error.as_ref() else {
+            return None;
+        };
+        let last_block =
+            unsettled.last_block().map(|last| format!(" --last-block {last}")).unwrap_or_default();
+        Some(format!(
+            "run the same command again with the same home folder, which cannot pay twice; \
+             from anywhere else, first run marsd query tx {txhash}{last_block}"
+        ))
+    }
+
     /// Prints the error to standard error, but the result of a check to standard output.
-    pub fn print(&self, style: Style, about: Option<(&Mars, &Subject)>) {
+    pub fn print(&self, style: Style, about: Option<(&Mars, &Subject)>, unsettled: Option<&Sent>) {
         let subject = about.map(|(_, subject)| subject);
         let advice = subject.and_then(|subject| subject.advice_on(self.code().0.as_str()?));
+        let advice = advice.or_else(|| self.retry_hint(unsettled?));
         let hint = advice.or_else(|| self.hint(subject.and_then(Subject::contract)));
         if let Self::Problems { shown, .. } | Self::Missing { shown, .. } = self {
             // The exit code reports it even if nobody reads the output.
@@ -285,6 +326,7 @@ impl Failure {
                 let (code, codespace) = self.code();
                 let txhash = match self {
                     Self::Client(error) => error.txhash(),
+                    Self::Earlier { txhash, .. } | Self::Unwritten { txhash, .. } => Some(txhash.as_str()),
                     _ => None,
                 };
                 let error = json!({"error": {"kind": self.kind(), "code": code, "codespace": codespace,

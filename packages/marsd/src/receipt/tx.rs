@@ -2,8 +2,8 @@
 
 use mars_client::chain::Included;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
-use mars_client::proto::cosmos::tx::v1beta1::{AuthInfo, TxBody, TxRaw};
-use mars_client::tx::{Estimate, Progress, Replacement, message};
+use mars_client::proto::cosmos::tx::v1beta1::{TxBody, TxRaw};
+use mars_client::tx::{Estimate, Progress, Replacement, message, offered_fee};
 use mars_client::{AccountId, Refused};
 use mars_format::figures::grouped;
 use mars_format::refusal::refusal_text;
@@ -11,8 +11,8 @@ use prost::Message;
 use serde_json::{Value, json};
 
 use crate::context::Context;
+use crate::output::Output;
 use crate::output::table::fields;
-use crate::output::{Output, OutputFormat, say};
 
 /// The JSON form used by clients of the SDK.
 pub fn json(tx: &Included) -> Value {
@@ -23,9 +23,7 @@ pub fn json(tx: &Included) -> Value {
 
 /// The fee of the version that is in the block, which may have replaced the one that was first signed.
 pub fn fee_paid(tx: &Included) -> Vec<Coin> {
-    let info =
-        TxRaw::decode(tx.tx.as_slice()).and_then(|raw| AuthInfo::decode(raw.auth_info_bytes.as_slice()));
-    let fee = info.ok().and_then(|info| info.fee).filter(|_| tx.used_its_sequence());
+    let fee = offered_fee(&tx.tx).filter(|_| tx.used_its_sequence());
     fee.map(|fee| fee.amount).unwrap_or_default()
 }
 
@@ -118,44 +116,43 @@ pub fn with_receipt(context: &Context, tx: &Included, receipt: Option<Output>) -
     shown.with_brief(&tx.txhash)
 }
 
-pub fn report_replacement(context: &Context, Replacement { txhash, replaces, fee, denom }: &Replacement) {
-    if context.globals.quiet {
-        return;
-    }
-    if context.globals.output == OutputFormat::Json {
-        let fee = json!([{"denom": denom, "amount": fee}]);
-        say(json!({"progress": "fee_raised", "txhash": txhash, "replaces": replaces, "fee": fee}));
-    } else {
-        let fee = context.show_coin(denom, &fee.to_string());
-        say(format_args!("the fee is too low; offering a fee of {fee} as {txhash}"));
-    }
+/// Names a transaction before it is sent, even with `--quiet`: the process may not live to name it afterwards.
+pub fn report_sent(context: &Context, txhash: &str) {
+    context
+        .printer
+        .progress(Some(format!("sent {txhash}")), &json!({"progress": "signed", "txhash": txhash}));
 }
 
-/// Reports progress, starting with the hash, which is needed if waiting fails.
+/// Like [`report_sent`], for a version with a higher fee.
+pub fn report_replacement(context: &Context, Replacement { txhash, replaces, fee, denom, .. }: &Replacement) {
+    let offered = context.show_coin(denom, &fee.to_string());
+    let fee = json!([{"denom": denom, "amount": fee}]);
+    context.printer.progress(
+        Some(format!("the fee is too low; offering a fee of {offered} as {txhash}")),
+        &json!({"progress": "fee_raised", "txhash": txhash, "replaces": replaces, "fee": fee}),
+    );
+}
+
+/// Reports progress, unless `--quiet` is set.
 pub fn report_progress(context: &Context, progress: Progress) {
     if context.globals.quiet {
         return;
     }
-    if context.globals.output == OutputFormat::Json {
-        let json = match progress {
-            Progress::Broadcast { txhash } => json!({"progress": "broadcast", "txhash": txhash}),
-            Progress::SequenceCorrected { expected } => {
-                json!({"progress": "sequence_corrected", "expected": expected})
-            }
-            Progress::OutOfGas { txhash, gas_used, gas_limit } => {
-                json!({"progress": "out_of_gas", "txhash": txhash, "gas_used": gas_used, "gas_limit": gas_limit})
-            }
-        };
-        say(json);
-        return;
-    }
-    match progress {
-        Progress::Broadcast { txhash } => say(format_args!("sent {txhash}")),
-        Progress::SequenceCorrected { expected } => say(format_args!(
-            "another transaction from this account came first; signing again with sequence {expected}"
-        )),
-        Progress::OutOfGas { txhash, gas_used, gas_limit } => say(format_args!(
-            "{txhash} ran out of gas after {gas_used}; sending again with a limit of {gas_limit}"
-        )),
-    }
+    let (text, json) = match progress {
+        Progress::Signed(sent) => return report_sent(context, &sent.txhash()),
+        Progress::Broadcast { txhash } => (None, json!({"progress": "broadcast", "txhash": txhash})),
+        Progress::SequenceCorrected { expected } => (
+            Some(format!(
+                "another transaction from this account came first; signing again with sequence {expected}"
+            )),
+            json!({"progress": "sequence_corrected", "expected": expected}),
+        ),
+        Progress::OutOfGas { txhash, gas_used, gas_limit } => (
+            Some(format!(
+                "{txhash} ran out of gas after {gas_used}; sending again with a limit of {gas_limit}"
+            )),
+            json!({"progress": "out_of_gas", "txhash": txhash, "gas_used": gas_used, "gas_limit": gas_limit}),
+        ),
+    };
+    context.printer.progress(text, &json);
 }

@@ -46,7 +46,11 @@ impl TxFlags {
     }
 
     /// A price from the network file gives way to the chain's fee market.
-    async fn current_price(&self, context: &Context, price: &GasPrice) -> Result<GasPrice, Failure> {
+    pub(super) async fn current_price(
+        &self,
+        context: &Context,
+        price: &GasPrice,
+    ) -> Result<GasPrice, Failure> {
         match self.listed(context, price)? {
             Some(token) => Ok(context.chain().gas_price_in(token).await?),
             None => Ok(price.clone()),

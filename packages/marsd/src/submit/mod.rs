@@ -3,7 +3,6 @@
 mod draft;
 mod fee;
 pub mod flags;
-
 pub mod max;
 mod outdated;
 pub mod payment;
@@ -11,6 +10,7 @@ pub mod payroll;
 mod prepare;
 mod recipients;
 pub mod replacements;
+pub mod retry;
 pub mod simulated;
 pub mod terms;
 
@@ -21,8 +21,8 @@ use mars_client::network::amount::Amount;
 use mars_client::plan::Sender;
 use mars_client::proto::cosmos::base::v1beta1::Coin;
 use mars_client::trade::Order;
-use mars_client::tx::{Bidding, FeeChoice, Gas, Replacement, Signer, TxOptions, message};
-use mars_client::{AccountId, Any};
+use mars_client::tx::{Bidding, FeeChoice, Gas, Progress, Replacement, Sent, Signer, TxOptions, message};
+use mars_client::{AccountId, Any, Kind};
 use mars_devnet::controls::impersonated;
 use mars_format::tx_file::{self, TxFile};
 use mars_types::AssetUnchecked;
@@ -36,7 +36,7 @@ use self::terms::Terms;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::output::{Output, print_tx};
-use crate::receipt::tx::{Cost, accepted, preview, report_progress, with_receipt};
+use crate::receipt::tx::{Cost, accepted, preview, report_progress, report_sent, with_receipt};
 use crate::receipt::tx_file::explained;
 
 impl TxArgs {
@@ -67,11 +67,15 @@ impl TxArgs {
     }
 
     /// The account that signs.
-    fn signer(&self, context: &Context) -> Result<AccountId, Failure> {
+    pub fn signer(&self, context: &Context) -> Result<AccountId, Failure> {
         match self.key(context)? {
             Some(key) => Ok(key.public.address(context.prefix())?),
             None => account(context, &self.from),
         }
+    }
+
+    fn needs_confirmation(&self, context: &Context) -> Result<bool, Failure> {
+        Ok(!self.flags.yes && context.keyring()?.backend() == Backend::File)
     }
 
     /// The key of `--from`. An address needs none if nothing is signed here.
@@ -186,7 +190,7 @@ async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
         return generate(context, &unsigned(&estimator, &messages, &options).await?, draft.expected).await;
     }
     let max_price = flags.max_price(context, &options).await?.filter(|_| !args.no_wait);
-    let needs_confirmation = key.is_some() && !flags.yes && context.keyring()?.backend() == Backend::File;
+    let needs_confirmation = key.is_some() && args.needs_confirmation(context)?;
     if flags.dry_run || needs_confirmation {
         let estimate = estimator.estimate(&messages, &options).await?;
         let described: Vec<Value> = messages.iter().map(message::describe).collect();
@@ -206,7 +210,13 @@ async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
         // The fee and its limit stay as they were confirmed.
         options.gas = Gas::Exactly(estimate.gas_limit);
     }
-    let report = |progress| report_progress(context, progress);
+    let report = |progress| match progress {
+        Progress::Signed(sent) => {
+            remember(context, &sent);
+            report_sent(context, &sent.txhash());
+        }
+        other => report_progress(context, other),
+    };
     let Some(key) = key else {
         let sending = estimator.send(&messages, &options, flags.timeout, &report);
         let tx = impersonated(context, estimator.address(), sending).await?;
@@ -214,12 +224,30 @@ async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
     };
     let signer = context.signer(&chain_id, &key)?.with_fee_granter(fee_granter);
     if args.no_wait {
-        return Ok(accepted(signer.broadcast(&messages, &options, &report).await?));
+        return Ok(accepted(settled(context, signer.broadcast(&messages, &options, &report).await)?));
     }
     let approve = |replacement: &Replacement| replacements::announce(context, replacement);
     let bidding = max_price.map(|price| Bidding { max_price: price.amount, approve: &approve });
-    let tx = signer.send_bidding(&messages, &options, bidding.as_ref(), flags.timeout, &report).await?;
+    let sent = signer.send_bidding(&messages, &options, bidding.as_ref(), flags.timeout, &report).await;
+    let tx = settled(context, sent)?;
     Ok(with_receipt(context, &tx, (draft.receipt)(context, &tx)))
+}
+
+/// A full disk must not keep anybody from an exit, so the transaction is sent without a record too.
+fn remember(context: &Context, sent: &Sent) {
+    if let Err(error) = context.record.write(sent) {
+        context.warn(format!(
+            "{} cannot be written: {error}; if this run does not learn its outcome, running it again could pay twice",
+            context.record.folder().display()
+        ));
+    }
+}
+
+fn settled<T>(context: &Context, sent: mars_client::Result<T>) -> mars_client::Result<T> {
+    if !sent.as_ref().is_err_and(|error| error.kind() == Kind::TimedOut) {
+        context.record.settle();
+    }
+    sent
 }
 
 async fn unsigned(signer: &Signer, messages: &[Any], options: &TxOptions) -> Result<String, Failure> {

@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-use mars_client::tx::Replacement;
+use mars_client::tx::{Replacement, Sent};
 
 use crate::context::Context;
 use crate::failure::Failure;
@@ -20,7 +20,12 @@ fn path(context: &Context) -> PathBuf {
 pub fn announce(context: &Context, replacement: &Replacement) -> bool {
     let path = path(context);
     append(&path, &replacement.replaces, &replacement.txhash)
-        .inspect(|()| report_replacement(context, replacement))
+        .inspect(|()| {
+            if let Some(sent) = context.record.unsettled() {
+                super::remember(context, &Sent { bytes: replacement.bytes.clone().into(), ..sent });
+            }
+            report_replacement(context, replacement);
+        })
         .inspect_err(|error| context.warn(format!("the fee is not raised: {}: {error}", path.display())))
         .is_ok()
 }

@@ -26,6 +26,7 @@ mod manual;
 mod messages;
 mod network;
 mod notices;
+mod once;
 mod payroll;
 mod production;
 mod protocol;

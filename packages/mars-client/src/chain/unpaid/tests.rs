@@ -91,6 +91,7 @@ impl Node {
                 let header = json!({"height": height.to_string(), "time": "2027-01-01T00:00:00Z"});
                 json!({"block": {"header": header, "data": {"txs": Vec::from_iter(block.map(bytes))}}})
             }
+            "blockchain" => return Err("Method not found"),
             "block_results" if self.case["discards_results"] == true => return Err("not persisting"),
             "block_results" => json!({"txs_results": Vec::from_iter(block.map(result))}),
             _ => {

@@ -208,7 +208,11 @@ impl Feed {
                 }
                 // Errors of the chain may be temporary. Errors in the arguments are not.
                 Err(Failure::Client(error)) if is_temporary(error.kind()) => {
-                    Failure::Client(error).print(context.globals.style(), Some((context, &context.subject)));
+                    Failure::Client(error).print(
+                        context.globals.style(),
+                        Some((context, &context.subject)),
+                        None,
+                    );
                 }
                 Err(failure) => return Err(failure),
             }

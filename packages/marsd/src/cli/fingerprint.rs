@@ -1,0 +1,172 @@
+//! Tells whether two command lines ask for the same transaction.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use clap::{ArgMatches, FromArgMatches, Id};
+use mars_client::AccountId;
+use mars_client::io::{source, text};
+use mars_client::network::amount::{Amount, find_asset};
+use mars_client::tx::hash;
+use serde_json::json;
+
+use crate::context::Context;
+use crate::submit::flags::TxArgs;
+
+/// Options that do not change what is paid. The account stands for `from`, and the record names the chain.
+const INCIDENTAL: [&str; 17] = [
+    "from",
+    "home",
+    "keyring_backend",
+    "network",
+    "node",
+    "chain_id", // Where the key and the chain are.
+    "output",
+    "quiet",
+    "yes",
+    "gift",
+    "timeout",
+    "no_wait", // Output, confirmation and waiting.
+    "gas",
+    "gas_adjustment",
+    "gas_prices",
+    "fees",
+    "fee_granter",
+];
+
+/// These must act whenever they are run, and do no harm twice.
+const URGENT: [&str; 5] = ["pause", "unpause", "confirm-pause", "pause-all", "unpause-all"];
+
+/// A command that signs one transaction, and keeps a record of it.
+pub struct Invocation<'a> {
+    pub tx: TxArgs,
+    names: Vec<&'a str>,
+    arguments: &'a ArgMatches,
+}
+
+impl<'a> Invocation<'a> {
+    pub fn of(mut arguments: &'a ArgMatches) -> Option<Self> {
+        let mut names = Vec::new();
+        while let Some((name, inner)) = arguments.subcommand() {
+            names.push(name);
+            arguments = inner;
+        }
+        // Price reports, deployments and signed files have other options.
+        let has_tx_args = arguments.ids().any(|id| id == "impersonate");
+        if !has_tx_args || names.iter().any(|name| URGENT.contains(name)) {
+            return None;
+        }
+        let tx = TxArgs::from_arg_matches(arguments).ok()?;
+        let signs = !(tx.flags.dry_run || tx.flags.generate_only || tx.impersonate);
+        signs.then_some(Self { tx, names, arguments })
+    }
+
+    /// A hash of the account, the command, its arguments and the content of the files that they name.
+    pub fn fingerprint(&self, context: &Context, account: &AccountId) -> String {
+        let counts = |id: &&str| !INCIDENTAL.contains(id) && !self.is_group(id);
+        let ids = self.arguments.ids().map(Id::as_str).filter(counts);
+        let mut arguments: BTreeMap<_, _> = ids.map(|id| (id, self.values(context, id))).collect();
+        // A switch that a later release adds must not hide the records of this one.
+        arguments.retain(|_, values| *values != ["false"]);
+        hash(json!([account, self.names, arguments]).to_string().as_bytes())
+    }
+
+    fn is_group(&self, id: &str) -> bool {
+        matches!(self.arguments.try_get_many::<Id>(id), Ok(Some(_)))
+    }
+
+    fn values(&self, context: &Context, id: &str) -> Vec<String> {
+        if let Ok(Some(paths)) = self.arguments.try_get_many::<PathBuf>(id) {
+            return paths.map(|path| content(path)).collect();
+        }
+        let texts = self.arguments.get_raw(id).into_iter().flatten().map(|text| text.to_string_lossy());
+        let meant = |text: &str| meaning(context, text).filter(|_| id != "note");
+        texts.map(|text| meant(text.trim()).unwrap_or_else(|| text.trim().into())).collect()
+    }
+}
+
+/// One spelling of an amount, an asset or an account, so that `1.0USDM` is `1USDM`, and a key is its address.
+fn meaning(context: &Context, text: &str) -> Option<String> {
+    let assets = context.network_file().map_or(&[][..], |network| &network.assets);
+    if let Ok(amounts) = Amount::parse_list(text, assets) {
+        return Some(
+            amounts.iter().map(|amount| format!("{} {},", amount.value, amount.asset.base)).collect(),
+        );
+    }
+    match find_asset(text, assets) {
+        Ok(asset) => Some(asset.cw20_address().unwrap_or(&asset.base).into()),
+        Err(_) => context.address(text).ok(),
+    }
+}
+
+/// A file's name, encoding and line endings do not count. A folder stands for itself.
+fn content(path: &Path) -> String {
+    match source::peek(path) {
+        Ok(bytes) => hash(&text::decode(&bytes).map_or(bytes, String::into_bytes)),
+        Err(_) => path.canonicalize().unwrap_or_else(|_| path.into()).display().to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::any::TypeId;
+
+    use clap::{Command, CommandFactory};
+
+    use super::*;
+    use crate::cli::Cli;
+
+    fn leaves(command: &Command, path: String) -> Vec<(String, &Command)> {
+        let inner = command.get_subcommands().flat_map(|it| leaves(it, format!("{path} {}", it.get_name())));
+        if command.has_subcommands() { inner.collect() } else { vec![(path.clone(), command)] }
+    }
+
+    #[test]
+    fn every_command_that_signs_has_a_fingerprint_of_its_files() {
+        let tree = Cli::command();
+        let mut without = Vec::new();
+        for (path, command) in leaves(tree.find_subcommand("tx").unwrap(), "tx".into()) {
+            let has = |id: &str| command.get_arguments().any(|argument| argument.get_id() == id);
+            if !has("impersonate") {
+                without.extend(has("from").then_some(path));
+                continue;
+            }
+            for argument in command.get_arguments() {
+                let name = argument.get_value_names().map(|names| names.join(" ")).unwrap_or_default();
+                let is_path = argument.get_value_parser().type_id() == TypeId::of::<PathBuf>();
+                assert!(is_path || !["FILE", "TABLE", "FOLDER"].contains(&&*name), "{path}: {name}");
+            }
+        }
+        assert_eq!(without, ["tx oracle feed"]);
+    }
+
+    fn fingerprint(line: &str) -> Option<String> {
+        let matches =
+            Cli::command().try_get_matches_from(format!("marsd tx {line} --from a").split(' ')).unwrap();
+        let account = AccountId::new("mars", &[1; 20]).unwrap();
+        Invocation::of(&matches).map(|invocation| invocation.fingerprint(&Context::for_tests(), &account))
+    }
+
+    #[test]
+    fn only_what_is_paid_counts() {
+        let first = fingerprint("trade 5USDM XMS").unwrap();
+        for same in [
+            "trade 5.0usdm xms --yes --quiet --output json --no-wait --timeout 1s",
+            "trade 5000000uusdm XMS --gas 1 --fees 1umars --fee-granter b --node http://127.0.0.1:1",
+        ] {
+            assert_eq!(fingerprint(same).unwrap(), first, "{same}");
+        }
+        for other in ["6USDM XMS", "5USDM USDC", "5USDM XMS --note a", "5USDM XMS --on-behalf-of b"] {
+            assert_ne!(fingerprint(&format!("trade {other}")).unwrap(), first, "{other}");
+        }
+    }
+
+    #[test]
+    fn urgent_commands_and_drafts_keep_no_record() {
+        for line in
+            ["pause-all", "unpause-all", "staking pause", "oracle feed XMS=1", "trade 5USDM XMS --dry-run"]
+        {
+            assert_eq!(fingerprint(line), None, "{line}");
+        }
+    }
+}
