@@ -57,7 +57,8 @@ pub async fn run(app_files: mars_devnet::app::AppFiles) -> ExitCode {
         context.into_inner().or_else(|| outcome.as_ref().err().and_then(|_| Context::new(globals).ok()));
     if let Err(failure) = &outcome {
         let about = context.as_ref().map(|context| (&**context, &*context.subject));
-        failure.print(style, about, context.as_ref().and_then(|context| context.record.unsettled()).as_ref());
+        let advice = context.as_ref().filter(|_| failure.is_unsettled()).and_then(submit::retry::advice);
+        failure.print(style, about, advice);
     }
     if let Some(context) = context
         && let Err(error) = context.record.close(is_reported)

@@ -13,8 +13,9 @@ use crate::submit::replacements;
 
 #[derive(Debug, Args)]
 pub struct Transaction {
-    /// Transaction hash
-    pub hash: String,
+    /// Transaction hash, or the hashes of all its versions if its fee was raised
+    #[arg(required = true, value_name = "HASH")]
+    pub hashes: Vec<String>,
     /// The last block that can include it, as named after a timeout; exit code 5 then means that it never will be
     #[arg(long, value_name = "HEIGHT")]
     pub last_block: Option<u64>,
@@ -22,12 +23,18 @@ pub struct Transaction {
 
 impl Transaction {
     pub async fn run(self, context: &Context) -> Outcome {
-        let versions = replacements::versions(context, &self.hash)?;
+        let mut versions = Vec::new();
+        for hash in &self.hashes {
+            if !versions.iter().any(|known: &String| known.eq_ignore_ascii_case(hash)) {
+                versions.extend(replacements::versions(context, hash)?);
+            }
+        }
         let records = context.record.of_transaction(&versions)?;
         let last_block = self.last_block.or_else(|| records.first()?.sent.last_block());
         let found = included_version(context.chain(), &versions, last_block).await?;
         let tx = found.map_err(|missing| self.not_found(&missing, last_block))?;
-        context.record.answer(records);
+        // Unrelated hashes may have been given, whose outcome this does not show.
+        context.record.answer(context.record.of_transaction(&replacements::versions(context, &tx.txhash)?)?);
         let (messages, note) = contents(&tx.tx);
         // The index outlives the blocks that a node has pruned.
         let time = context.chain().time_of(tx.height).await.ok();
@@ -54,10 +61,15 @@ impl Transaction {
 
     /// Says only what was read: an index can have holes, and a node can lag or be pruned.
     fn not_found(&self, Missing { read, latest }: &Missing, last_block: Option<u64>) -> Error {
-        let (txhash, blocks) = (self.hash.clone(), format!("blocks {} to {}", read.start(), read.end()));
+        let (txhash, blocks) =
+            (self.hashes.join(" or "), format!("blocks {} to {}", read.start(), read.end()));
         let advice = match last_block {
             Some(last) if last > *latest && self.last_block.is_some() => {
-                return Error::Unconfirmed { txhash, reason: format!("it is not in {blocks}"), last_block };
+                return Error::Unconfirmed {
+                    txhash: self.hashes.last().cloned().unwrap_or_default(),
+                    reason: format!("it is not in {blocks}"),
+                    last_block,
+                };
             }
             None if *read.start() > 1 => {
                 "; an index can have holes, so add --last-block before you pay again"

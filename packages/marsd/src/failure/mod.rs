@@ -7,7 +7,6 @@ use std::path::PathBuf;
 
 use mars_client::keyring::KeyringError;
 use mars_client::proposal::{DryRun, Simulated};
-use mars_client::tx::Sent;
 use mars_client::{Error, Kind, Mars, Refused};
 use mars_format::declined::{Explained, recipient_hint};
 use mars_format::meaning;
@@ -297,25 +296,15 @@ impl Failure {
         }
     }
 
-    /// The advice after a timeout, if the command has a record of its transaction.
-    fn retry_hint(&self, unsettled: &Sent) -> Option<String> {
-        let Self::Client(error) = self else { return None };
-        let (Error::TimedOut { txhash, .. } | Error::Unconfirmed { txhash, .. }) = error.as_ref() else {
-            return None;
-        };
-        let last_block =
-            unsettled.last_block().map(|last| format!(" --last-block {last}")).unwrap_or_default();
-        Some(format!(
-            "run the same command again with the same home folder, which cannot pay twice; \
-             from anywhere else, first run marsd query tx {txhash}{last_block}"
-        ))
+    /// Whether a transaction may still be included.
+    pub fn is_unsettled(&self) -> bool {
+        matches!(self, Self::Client(error) if matches!(**error, Error::TimedOut { .. } | Error::Unconfirmed { .. }))
     }
 
-    /// Prints the error to standard error, but the result of a check to standard output.
-    pub fn print(&self, style: Style, about: Option<(&Mars, &Subject)>, unsettled: Option<&Sent>) {
+    /// Prints the error to standard error, but the result of a check to standard output. `advice` replaces its hint.
+    pub fn print(&self, style: Style, about: Option<(&Mars, &Subject)>, advice: Option<String>) {
         let subject = about.map(|(_, subject)| subject);
-        let advice = subject.and_then(|subject| subject.advice_on(self.code().0.as_str()?));
-        let advice = advice.or_else(|| self.retry_hint(unsettled?));
+        let advice = advice.or_else(|| subject?.advice_on(self.code().0.as_str()?));
         let hint = advice.or_else(|| self.hint(subject.and_then(Subject::contract)));
         if let Self::Problems { shown, .. } | Self::Missing { shown, .. } = self {
             // The exit code reports it even if nobody reads the output.

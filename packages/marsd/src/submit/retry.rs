@@ -78,6 +78,17 @@ pub async fn take_up(
     Ok(None)
 }
 
+/// What to do after a timeout, if the command has a record. Another home folder knows only the versions named here.
+pub fn advice(context: &Context) -> Option<String> {
+    let sent = context.record.unsettled()?;
+    let versions = replacements::versions(context, &sent.txhash()).ok()?.join(" ");
+    Some(format!(
+        "run the same command again with the same home folder, which cannot pay twice; \
+         from anywhere else, first run marsd query tx {versions} --last-block {}",
+        sent.last_block()?
+    ))
+}
+
 /// Tells a script that this run has signed no new messages.
 fn earlier(shown: Output) -> Output {
     shown.with_field("earlier_run", true.into())

@@ -1,13 +1,14 @@
 //! A command that is run again after an unknown outcome executes once, and one that is meant twice executes twice.
 
 use std::fs::{self, File};
+use std::io::{self, BufRead, BufReader};
 use std::process::{Child, Stdio};
 use std::sync::mpsc;
 
 use mars_client::AccountId;
 use serde_json::{Value, json};
 
-use crate::bench::{DEAD_NODE, HANG, Home, text};
+use crate::bench::{DEAD_NODE, HANG, Home, MINTER, text};
 use crate::protocol::units;
 use crate::proxy;
 use crate::start::Running;
@@ -96,7 +97,7 @@ impl Chain {
             let mut first = self.spawn(&format!("{} --node {node}", command(step)));
             let mut stderr = first.stderr.take().unwrap();
             std::thread::spawn(move || {
-                std::io::copy(&mut stderr, &mut std::io::sink()).unwrap();
+                io::copy(&mut stderr, &mut io::sink()).unwrap();
                 ended.send(false).ok();
             });
             if !cut.recv_timeout(HANG).unwrap() {
@@ -113,6 +114,11 @@ impl Chain {
 
 fn refusal(call: &Value, reason: &str) -> Value {
     json!({"jsonrpc": "2.0", "id": call["id"], "error": {"code": -32_603, "message": "Internal error", "data": reason}})
+}
+
+/// The command that a timeout's hint names for another home folder.
+fn check_in(error: &Value) -> &str {
+    error["hint"].as_str().unwrap().split_once("first run marsd ").unwrap().1
 }
 
 fn assert_has(value: &Value, part: &str) {
@@ -148,7 +154,7 @@ fn a_transaction_that_never_reached_a_node_is_sent_by_the_retry() {
 fn a_retry_is_recognized_however_it_is_spelled() {
     let chain = Chain::start();
     let txhash = chain.time_out(&pay(1));
-    let (to, minter) = (payee(1).to_uppercase(), crate::bench::MINTER);
+    let (to, minter) = (payee(1).to_uppercase(), MINTER);
     let retry =
         format!("tx bank send --yes --from {minter} {to} 1000000uusdc --gas-adjustment 2 --timeout 0s -q");
     let error = chain.error(8, &retry);
@@ -190,9 +196,9 @@ fn payments_that_are_meant_twice_are_not_swallowed() {
     let mut together: Vec<_> = (0..3).map(|_| chain.spawn(&format!("{} --timeout 300s", pay(3)))).collect();
     for run in &mut together {
         let mut line = String::new();
-        let mut stderr = std::io::BufReader::new(run.stderr.as_mut().unwrap());
+        let mut stderr = BufReader::new(run.stderr.as_mut().unwrap());
         while !line.contains("sent ") {
-            assert_ne!(std::io::BufRead::read_line(&mut stderr, &mut line).unwrap(), 0, "{line}");
+            assert_ne!(stderr.read_line(&mut line).unwrap(), 0, "{line}");
         }
     }
     chain.run("dev automine on");
@@ -246,9 +252,12 @@ fn a_higher_fee_replaces_the_transaction_at_its_sequence() {
         if is_dropped {
             chain.run(&format!("dev drop {first}"));
         }
-        let second = chain.time_out(&format!("{} --fees 1MARS", pay(number)));
+        let error = chain.error(8, &format!("{} --fees 1MARS --timeout 1s", pay(number)));
+        let second = error["txhash"].as_str().unwrap().to_string();
         chain.resume();
         let included = chain.run(&pay(number))["txhash"].clone();
+        let check = format!("{} --node {}", check_in(&error), chain.node.rpc);
+        assert_eq!(Home::empty().result(&words(&check))["txhash"], included);
         assert_ne!(first, second);
         assert_eq!((included, chain.paid(number)), (json!(if is_dropped { second } else { first }), 1));
     }
@@ -257,7 +266,7 @@ fn a_higher_fee_replaces_the_transaction_at_its_sequence() {
 #[test]
 fn a_transaction_that_did_nothing_is_signed_anew() {
     let chain = Chain::start();
-    let fails = format!("{} --gas 60000", pay(1));
+    let fails = format!("{} --gas 70000", pay(1));
     let fates: [(&str, &dyn Fn()); 3] = [
         ("failed in block", &|| {}),
         ("expired after block", &|| drop(chain.run("dev mine 301"))),
@@ -291,8 +300,8 @@ fn a_record_does_not_outlast_its_chain() {
 fn a_hole_in_the_index_denies_nothing() {
     let chain = Chain::start();
     let txhash = chain.time_out(&pay(1));
-    let hint = chain.error(8, &format!("{} --timeout 0s", pay(1)))["hint"].as_str().unwrap().to_string();
-    let check = hint.split_once("first run marsd ").unwrap().1;
+    let error = chain.error(8, &format!("{} --timeout 0s", pay(1)));
+    let check = check_in(&error);
     let (node, elsewhere) = (chain.without_index(|_, reply| reply), Home::empty());
     let ask = |code, line: &str| elsewhere.exits(code, &words(&format!("{line} --node {node}")));
     ask(8, check);
@@ -356,7 +365,10 @@ fn a_record_has_the_stored_format() {
     let chain = Chain::start();
     chain.time_out(&pay(1));
     let file = fs::read_dir(chain.home.folder.path().join("unsettled")).unwrap().next().unwrap().unwrap();
-    assert_eq!(&file.file_name().to_str().unwrap()[..64], "FINGERPRINT");
+    assert_eq!(
+        &file.file_name().to_str().unwrap()[..64],
+        "6781FDD40C68BA46A3E05DD947300AA773EFE447CBA6EC2E554BC1EABD453D72"
+    );
     let record = fs::read_to_string(file.path()).unwrap();
     let signed = &serde_json::from_str::<Value>(record.lines().nth(2).unwrap()).unwrap()["signed"];
     let fields = [
