@@ -52,9 +52,9 @@ const options = (chain: string) => {
 
 /** Delays or refuses a call as the script says. */
 async function gate(call: Script["reject"]): Promise<void> {
-  const { slow, locked, reject } = script();
-  await new Promise((resolve) => setTimeout(resolve, slow));
+  await new Promise((resolve) => setTimeout(resolve, script().slow));
   while (call === "sign" && script().reading) await new Promise((resolve) => setTimeout(resolve, 50));
+  const { locked, reject } = script();
   if (locked) throw new Error("Key store locked");
   if (reject === call) throw new Error("Request rejected");
 }

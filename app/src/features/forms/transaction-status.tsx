@@ -26,7 +26,7 @@ const PLACE = { queued: 0, checking: 0, signing: 1, unsigned: 1, waiting: 2 };
 /** Progress of a transaction, and then what it did or why it failed. `earlier`: its form now holds another one. */
 export function TransactionStatus({ step, earlier = false }: { step: Progress; earlier?: boolean }) {
   return (
-    <>
+    <div className="tx-status">
       {(earlier || step.resumed) && (
         <p className="note warn">
           {step.displacing && <b>{t("What you confirmed in this tab was not sent.")} </b>}
@@ -39,7 +39,7 @@ export function TransactionStatus({ step, earlier = false }: { step: Progress; e
         </p>
       )}
       <Stage step={step} />
-    </>
+    </div>
   );
 }
 
@@ -58,7 +58,7 @@ function Stage({ step }: { step: Progress }) {
     ({ amount, decimals, symbol }) => `${formatExact(BigInt(amount), decimals)} ${symbol}`,
   );
   return (
-    <div role="status">
+    <div className="tx-status" role="status">
       {(step.resumed || isUnclear) && amounts.length > 0 && (
         <p>
           <b>{t("Amount: {amount}", { amount: listOf(amounts) })}</b>
