@@ -49,7 +49,9 @@ async function finds(amounts: bigint[], action: () => unknown): Promise<void> {
   assert.equal(books, await held(to));
 }
 
+const sponsor = await newAccount();
 await chain.fund([customer.address], [...coins(3e6, chain.feeDenom), ...coins(200e6, "uusdc")]);
+await customer.send([{ to: sponsor.address, coins: coins(500_000, chain.feeDenom) }]);
 await customer.send(await mars.mint("100 USDC"));
 await customer.send(await mars.swap("10 USDM", "XMS"));
 await customer.send([token({ to_coins: { amount: "20000000" } }), { to, coins: coins(1e6, chain.feeDenom) }]);
@@ -149,7 +151,7 @@ test("many addresses and assets need each block once, and no index", async (t) =
   assert.deepEqual(asked, [...new Set(asked)]);
 });
 
-async function sweep(deposit: Sender, feeGranter = to): Promise<void> {
+async function sweep(deposit: Sender, feeGranter = sponsor.address): Promise<void> {
   const all = await mars.max(deposit.address, "USDM", { feeGranter });
   await deposit.send(mars.transfer(to, all), { feeGranter });
 }
@@ -166,8 +168,8 @@ for (const convert of [true, false, "as_needed"] as const) {
       transfer(1, tokens),
       transfer(4_000, both),
     ]);
-    await grantFees(mars, exchange, [tokens, tokens]);
-    await grantFees(mars, exchange, [tokens, inCoins, both, to]);
+    await grantFees(mars, sponsor, [tokens, tokens]);
+    await grantFees(mars, sponsor, [tokens, inCoins, both, sponsor.address]);
     await finds([1n, 20n, 4_300n], async () => {
       for (const deposit of deposits) await sweep(deposit);
     });

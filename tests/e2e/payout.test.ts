@@ -46,7 +46,7 @@ await chain.fund(
 await bank.send(await mars.mint("10 USDC"));
 
 /** A step is a request to the node or the store. It is interrupted before it has an effect, or before its answer. */
-type Moment = { step: number; isWrite: boolean; isDone: boolean };
+type Moment = { step: number; side: "node" | "store"; isWrite: boolean; isDone: boolean };
 
 /** A payer's node, whose index lacks every transaction, and its store. */
 class Surroundings {
@@ -63,7 +63,7 @@ class Surroundings {
       const body = await text(request).catch(() => undefined);
       if (body === undefined) return;
       const isWrite = method === "PUT" || body.includes("broadcast_tx");
-      const moment = { step: ++this.steps, isWrite };
+      const moment = { step: ++this.steps, side: url === "/" ? "node" : "store", isWrite } as const;
       if (isWrite) this.writes++;
       if (this.interrupts({ ...moment, isDone: false })) return void response.destroy();
       if (method === "PUT" && !this.texts.has(url)) this.texts.set(url, body);
@@ -135,23 +135,31 @@ test("a payout is a single bank send, even from tokens", () => {
 
 test("a retry pays once, whichever step loses its request or its answer", async (t) => {
   const payers = await newPayers(2 * steps, 3n);
-  const paidBefore = await Promise.all(
-    payers.map(async (payer, at) => {
-      const [step, isDone] = [(at >> 1) + 1, at % 2 === 1];
-      const cut = new AbortController();
-      payer.surroundings.interrupts = (now) => {
-        if (now.step === step && now.isDone === isDone) cut.abort();
-        return cut.signal.aborted;
-      };
-      const error = await payOut(payer.order, cut.signal).then(
-        () => undefined,
-        (thrown: Error) => thrown,
-      );
-      assert(cut.signal.aborted || error === undefined, error);
-      const paid = await paymentsTo(payer.order);
-      assert(!(paid > 0n && error?.name === "NotSent"), `step ${step} denied its payment`);
-      await retryPaysOnce(payer, `step ${step}, ${isDone ? "answer" : "request"} lost`);
-      return error && paid;
+  const cutAt = async (at: number, payer: Payer) => {
+    const [step, isDone] = [(at >> 1) + 1, at % 2 === 1];
+    const cut = new AbortController();
+    let lost = "";
+    payer.surroundings.interrupts = (now) => {
+      if (now.step === step && now.isDone === isDone) lost = now.side;
+      if (lost) cut.abort();
+      return now.side === lost;
+    };
+    const error = await payOut(payer.order, cut.signal).then(
+      () => undefined,
+      (thrown: Error) => thrown,
+    );
+    assert(cut.signal.aborted || error === undefined, error);
+    const paid = await paymentsTo(payer.order);
+    assert(!(paid > 0n && error?.name === "NotSent"), `step ${step} denied its payment`);
+    await retryPaysOnce(payer, `step ${step}, ${isDone ? "answer" : "request"} lost`);
+    return error && paid;
+  };
+  const paidBefore: (bigint | undefined)[] = [];
+  const waiting = payers.entries();
+  // More at once would make more blocks for each to read.
+  await Promise.all(
+    Array.from({ length: 6 }, async () => {
+      for (const [at, payer] of waiting) paidBefore.push(await cutAt(at, payer));
     }),
   );
   const [unpaid, paid] = [0n, 1n].map((count) => paidBefore.filter((each) => each === count).length);
