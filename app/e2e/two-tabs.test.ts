@@ -280,7 +280,7 @@ test("a pending swap whose node is cut off advises only not to send it again", a
   await expect.poll(async () => JSON.stringify(await chain.dev("mempool"))).toMatch(/[0-9A-F]{64}/i);
   await cut(page);
   await sees(page, "Do not send it again.");
-  await expect.poll(() => page.getByLabel("You get", { exact: true }).inputValue()).toBe("");
+  await sees(page, "Amount: 5 USDM");
   expect(await shows(page, "You can still cash out")).toBe(false);
 });
 
