@@ -218,6 +218,11 @@ pub enum Error {
         "transaction {txhash} was not included, but {other} has done the same in its place; if another program sent that one, this one's payment was not made"
     )]
     Lookalike { txhash: String, other: String },
+    /// A signer was [limited](crate::tx::Signer::up_to_sequence) to a sequence that another transaction has taken.
+    #[error(
+        "another transaction of {account} came first, so its next sequence is {next}, not {limit}; nothing was paid"
+    )]
+    Overtaken { account: String, next: u64, limit: u64 },
     /// A recipient would lose what it gets, so nothing was signed.
     #[error("{0}")]
     Recipient(Box<Risk>),
@@ -250,6 +255,7 @@ impl Error {
             Self::Rejected(_)
             | Self::Outdated { .. }
             | Self::NotIncluded { .. }
+            | Self::Overtaken { .. }
             | Self::Recipient(_)
             | Self::InvalidField(_) => Kind::Rejected,
             Self::Failed { .. } => Kind::Failed,

@@ -9,7 +9,7 @@
 //! | A Cosmos chain | [`chain`] queries it, [`tx`] signs and sends, and [`interchain`] reaches other chains |
 //! | The protocol | [`Mars`] is the handle, and [`protocol`] has each contract's queries and actions |
 //! | What all actions share | [`plan`], [`trade`] for prices, [`recipient`] with [`meaning`], and [`coins`] |
-//! | Invoices, books and proposals | [`checkout`], [`statement`], [`proposal`] |
+//! | Invoices, books and proposals | [`checkout`], [`statement`], [`payroll`], [`proposal`] |
 
 pub mod chain;
 pub mod checkout;
@@ -24,6 +24,7 @@ pub mod meaning;
 #[cfg(test)]
 mod mock;
 pub mod network;
+pub mod payroll;
 pub mod plan;
 pub mod proposal;
 pub mod protocol;

@@ -171,6 +171,7 @@ pub struct Signer {
     lock_file: Option<PathBuf>,
     expiry: Expiry,
     fee_granter: Option<AccountId>,
+    max_sequence: Option<u64>,
 }
 
 impl Signer {
@@ -207,6 +208,7 @@ impl Signer {
             lock_file: None,
             expiry: Expiry::Never,
             fee_granter: None,
+            max_sequence: None,
         }
     }
 
@@ -230,6 +232,12 @@ impl Signer {
     /// Pays fees from an allowance that `fee_granter` has given to the sender.
     pub fn with_fee_granter(self, fee_granter: Option<AccountId>) -> Self {
         Self { fee_granter, ..self }
+    }
+
+    /// Fails with `Overtaken` instead of adopting a later sequence, for messages that are safe only if no other
+    /// transaction of the account comes first.
+    pub fn up_to_sequence(self, max_sequence: Option<u64>) -> Self {
+        Self { max_sequence, ..self }
     }
 
     /// The fee of a transaction with this estimate.
@@ -339,7 +347,7 @@ impl Signer {
             (
                 Err(Error::Failed { txhash, refused, gas_used, .. }),
                 TxOptions { gas: Gas::Auto { .. }, fee: FeeChoice::AtPrice(price), .. },
-            ) if refused.is_out_of_gas() => (txhash, gas_used, price),
+            ) if refused.is_out_of_gas() && self.max_sequence.is_none() => (txhash, gas_used, price),
             (outcome, _) => return outcome,
         };
         let gas_limit = multiply(gas_used, OUT_OF_GAS_ADJUSTMENT)?;
@@ -486,6 +494,16 @@ impl Signer {
     }
 
     async fn account(&self, cached: &mut Option<AccountState>) -> Result<AccountState> {
+        let at = self.any_account(cached).await?;
+        match self.max_sequence.filter(|limit| at.sequence > *limit) {
+            Some(limit) => {
+                Err(Error::Overtaken { account: self.address.to_string(), next: at.sequence, limit })
+            }
+            None => Ok(at),
+        }
+    }
+
+    async fn any_account(&self, cached: &mut Option<AccountState>) -> Result<AccountState> {
         if let Some(known) = *cached {
             return Ok(known);
         }

@@ -81,6 +81,12 @@ pub fn explain(mars: &Mars, subject: &Subject, reason: Reason) -> Explained {
             (plain, "name the recipient's wallet; for the vault of a multisig, pass --allow-off-curve".into())
         }
         Reason::TooManyPayments { .. } => (plain, "split the list; nothing was paid".into()),
+        Reason::PayrollPaid { txhash, .. } => (
+            plain,
+            format!(
+                "nothing was paid now; see marsd query tx {txhash}. If this is another payroll, give it another --note"
+            ),
+        ),
         Reason::ListExceedsFunds { total, payer, balance } => {
             let [total, balance] = [total.value, balance].map(|value| amount_text(value, &total.asset));
             let message = format!("the list pays {total}, but {} has {balance}", mars.name(&payer));

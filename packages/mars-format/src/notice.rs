@@ -135,6 +135,14 @@ pub fn text(mars: &Mars, notice: &Notice) -> String {
             mars.symbol(asset)
         ),
         Notice::UnreadablePause { cause } => format!("the treasury may have paused the sale's coin: {cause}"),
+        Notice::PayrollsPruned { since } => format!(
+            "earlier payrolls were searched only back to {}, where the node's blocks begin, not for {} days",
+            utc(*since),
+            mars_client::payroll::DAYS
+        ),
+        Notice::PayrollsUnread { cause } => {
+            format!("earlier payrolls were not searched, so this one may have been paid already: {cause}")
+        }
         Notice::UnknownRecipients { cause } => {
             format!("a recipient may be an LP token or another contract, and could not be looked up: {cause}")
         }

@@ -160,7 +160,12 @@ pub(crate) struct BlockSearch {
 
 #[derive(Deserialize)]
 pub(crate) struct FoundBlock {
-    pub block: BlockMeta,
+    pub block: Headed,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct Headed {
+    pub header: Header,
 }
 
 /// What happened in a block outside its transactions.

@@ -1,7 +1,9 @@
 //! Prices in a shop's own currency. The buyer always owes USDM.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
+use std::sync::LazyLock;
 
 use cosmwasm_std::Uint128;
 use serde::{Deserialize, Serialize};
@@ -12,6 +14,18 @@ use super::{CheckoutError, Rate};
 const CURRENCIES: &str = include_str!("../../../mars-types/meanings/currencies.json");
 const CENT: u128 = 10_000;
 const MAX_CENTS: u128 = 100_000_000_000;
+
+/// By code.
+static NOTATIONS: LazyLock<BTreeMap<String, Notation>> = LazyLock::new(|| {
+    #[derive(Deserialize)]
+    struct Group {
+        codes: String,
+        #[serde(flatten)]
+        notation: Notation,
+    }
+    let groups: Vec<Group> = serde_json::from_str(CURRENCIES).unwrap_or_default();
+    groups.iter().flat_map(|group| group.codes.split(' ').map(|code| (code.into(), group.notation))).collect()
+});
 
 /// A currency in which a shop can price, parsed from its ISO 4217 code.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,18 +38,16 @@ impl FromStr for Currency {
     type Err = CheckoutError;
 
     fn from_str(text: &str) -> Result<Self, CheckoutError> {
-        #[derive(Deserialize)]
-        struct Group {
-            codes: String,
-            #[serde(flatten)]
-            notation: Notation,
-        }
         let code = text.to_ascii_uppercase();
-        let groups: Vec<Group> = serde_json::from_str(CURRENCIES).unwrap_or_default();
-        let group = groups.iter().find(|group| group.codes.split(' ').any(|listed| listed == code));
-        group
-            .map(|group| Self { code, notation: group.notation })
-            .ok_or_else(|| CheckoutError::Currency(text.into()))
+        let notation = *NOTATIONS.get(&code).ok_or_else(|| CheckoutError::Currency(text.into()))?;
+        Ok(Self { code, notation })
+    }
+}
+
+impl Currency {
+    /// Whether this is the code of a currency, in any case.
+    pub(crate) fn is_code(text: &str) -> bool {
+        text.len() == 3 && NOTATIONS.contains_key(&text.to_ascii_uppercase())
     }
 }
 

@@ -122,6 +122,8 @@ pub fn escaped(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use super::*;
 
     const TEXT: &str = "title = \"Brücke\"\ndescription = \"10 €, 🚀\"\n";

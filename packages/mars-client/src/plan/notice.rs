@@ -117,6 +117,15 @@ pub enum Notice {
         cause: String,
     },
 
+    // Payrolls
+    /// The node has no block before this time, so only later payrolls were searched.
+    PayrollsPruned {
+        since: u64,
+    },
+    PayrollsUnread {
+        cause: String,
+    },
+
     // Pauses
     UnreadableSwitches {
         contract: &'static str,

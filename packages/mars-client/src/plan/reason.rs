@@ -55,6 +55,10 @@ pub enum Reason {
     TooManyPayments { count: usize, max: usize, holder: &'static str },
     #[error("the list pays {total}, but {payer} has {balance} base units")]
     ListExceedsFunds { total: Amount, payer: String, balance: Uint128 },
+    #[error(
+        "the name {name:?} is taken: the account's transaction with this note succeeded in block {height}"
+    )]
+    PayrollPaid { name: String, txhash: String, height: u64 },
     /// An upgraded MarsDAO may take more than `max`.
     #[error("{file} has {count} messages, but this MarsDAO takes at most {max}")]
     TooManyMessages { file: String, count: usize, max: usize },

@@ -7,7 +7,8 @@ use crate::io::text::quoted;
 /// Shorter than any address, even a mistyped one, and longer than the words of a title.
 const ADDRESS_LIKE: usize = 30;
 /// Names of a column of addresses.
-pub const ADDRESS_WORDS: &str = "address addresses addr account accounts wallet wallets recipient recipients";
+pub const ADDRESS_WORDS: &str =
+    "address addresses addr account accounts wallet wallets recipient recipients receiver";
 
 /// Removes the white space and the invisible characters that pasting leaves around a value.
 pub fn trimmed(cell: &str) -> &str {
@@ -55,21 +56,21 @@ pub fn is_currency_sign(c: char) -> bool {
     matches!(c, '$' | '¢'..='¥' | '฿' | '\u{20a0}'..='\u{20cf}')
 }
 
-/// The words of a name in lower case. `amountUsd` has two, `uXMS` one, and a symbol like `%` is a word.
+/// The words of a name. `amountUsd` has two, `uXMS` and `R$` have one, and `%` is a word.
 pub fn words(name: &str) -> Vec<String> {
     let mut spaced = String::new();
     let mut lower = 0usize;
     for c in name.chars() {
         match c {
-            c if matches!(c, '%' | '#') || is_currency_sign(c) => spaced.extend([' ', c, ' ']),
+            '%' | '#' => spaced.extend([' ', c, ' ']),
             'µ' | 'μ' => spaced.push('u'),
-            c if c.is_uppercase() && lower > 1 => spaced.extend([' ', c]),
-            c if c.is_alphanumeric() => spaced.push(c),
+            c if (c.is_uppercase() || is_currency_sign(c)) && lower > 1 => spaced.extend([' ', c]),
+            c if c.is_alphanumeric() || is_currency_sign(c) => spaced.push(c),
             _ => spaced.push(' '),
         }
         lower = if c.is_lowercase() { lower.saturating_add(1) } else { 0 };
     }
-    spaced.split_whitespace().map(str::to_lowercase).collect()
+    spaced.split_whitespace().map(String::from).collect()
 }
 
 /// Whether `word` is in a vocabulary, whose words are separated by spaces.

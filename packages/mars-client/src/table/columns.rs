@@ -2,26 +2,19 @@
 
 use std::fmt;
 
-use super::cells::{ADDRESS_WORDS, has_prefix, is_in, mentions, resembles_number, words};
+use super::cells::{ADDRESS_WORDS, has_prefix, is_in, mentions, resembles_number};
 use super::grid::{Format, Grid, Row};
+use super::numbers;
 use super::problems::Problem;
-use super::{Layout, Unit, numbers, units};
+use super::units::Vocabulary;
 use crate::io::text::quoted;
 
-/// Header words that identify the amount column.
-const AMOUNT_WORDS: &str =
-    "amount amounts xms uxms tokens airdrop allocation reward rewards payout limit quantity";
-/// Words that do not change the meaning of those.
-const FILLERS: &str = "in of to token coin coins claim mint send total";
-/// Words for numbers that describe an account.
-const OTHER_WORDS: &str = "# no nr id index row rank place date time timestamp year height block score points weight share shares stake staked held holdings owned";
-pub const NOTE_WORDS: &str = "note notes comment comments memo remark remarks reason description name";
-/// Further names of the amount in a payroll.
-const PAY_WORDS: &str =
-    "pay payment salary wage wages net due total betrag montant importe monto importo valor bedrag";
-/// Further words for numbers that describe a payee.
-const STAFF_WORDS: &str =
-    "employee emp staff personnel number num code ref reference invoice phone month period";
+/// The known names of the amount consist of these, assets and [`FILLERS`].
+const AMOUNT_WORDS: &str = "amount amounts tokens airdrop allocation reward rewards payout limit quantity pay payment \
+                            salary wage wages net due total usd betrag montant importe monto importo valor bedrag";
+const FILLERS: &str = "in of to token coin coins claim mint send";
+/// Names of a column in which a number is out of place.
+const NOTE_WORDS: &str = "note notes comment comments remark remarks reason description name";
 /// Maximum number of columns listed in an error.
 const MAX_NAMED: usize = 12;
 
@@ -49,23 +42,29 @@ struct Content {
 }
 
 pub struct Columns<'a> {
-    grid: &'a Grid,
-    prefix: &'a str,
+    pub grid: &'a Grid,
+    pub prefix: &'a str,
+    pub vocabulary: &'a Vocabulary<'a>,
     all: Vec<Content>,
     /// The cells that every row needs: only text at its end can be left out.
     needed: usize,
 }
 
 impl<'a> Columns<'a> {
-    pub fn of(grid: &'a Grid, prefix: &'a str) -> Self {
+    pub fn of(grid: &'a Grid, prefix: &'a str, vocabulary: &'a Vocabulary<'a>) -> Self {
+        let is_number = |cell: &str| {
+            let (before, number, _) = numbers::parts(cell);
+            resembles_number(cell)
+                || (!number.is_empty() && !has_prefix(cell, prefix) && vocabulary.is_unit(before))
+        };
         let content = |index| Content {
-            column: Column { index, name: grid.name(index).into() },
+            column: grid.column(index),
             addresses: grid.rows.iter().any(|row| has_prefix(row.cell(index), prefix)),
-            numbers: grid.rows.iter().any(|row| resembles_number(row.cell(index))),
+            numbers: grid.rows.iter().any(|row| is_number(row.cell(index))),
         };
         let all: Vec<Content> = (0..grid.width()).map(content).collect();
         let last = all.iter().rposition(|content| content.addresses || content.numbers);
-        Self { grid, prefix, all, needed: last.map_or(0, |last| last.saturating_add(1)) }
+        Self { grid, prefix, vocabulary, all, needed: last.map_or(0, |last| last.saturating_add(1)) }
     }
 
     pub fn address(&self, choice: Option<&str>) -> Result<Column, Problem> {
@@ -84,6 +83,14 @@ impl<'a> Columns<'a> {
             let missing = format!("no column has addresses that start with {}1: {row}", self.prefix);
             return Err((first.line, self.check_fit(first).err().unwrap_or(missing)));
         }
+        let has_payee = |column: &&Column| {
+            let mut cells = self.grid.rows.iter().map(|row| row.cell(column.index));
+            cells.any(|cell| has_prefix(cell, self.prefix) && !self.vocabulary.is_asset(cell))
+        };
+        if found.iter().any(has_payee) {
+            // The others name tokens by their contracts.
+            found.retain(has_payee);
+        }
         if !found.iter().any(|column| mentions(&column.name, ADDRESS_WORDS)) {
             // The header says that the addresses are elsewhere.
             found = self.select(|content| content.addresses || is_in(&content.column.name, ADDRESS_WORDS));
@@ -94,81 +101,37 @@ impl<'a> Columns<'a> {
         }
     }
 
-    /// None if all accounts receive the same amount.
-    pub fn amount(&self, layout: &Layout, address: &Column) -> Result<Option<Column>, Problem> {
-        if let Some(choice) = layout.amount_column.as_ref().filter(|_| layout.each.is_none()) {
-            return self.chosen(choice).map(Some);
-        }
-        let found = self.select(|Content { column, numbers, .. }| {
-            column != address && (*numbers || names_the_amount(&column.name))
-        });
-        let likely: Vec<&Column> =
-            found.iter().copied().filter(|column| self.could_be_paid(column)).collect();
-        if layout.each.is_some() {
-            if likely.is_empty() || layout.address_column.is_some() {
-                return Ok(None);
-            }
-            return Err(self.problem(format!(
-                "--each would replace the amounts in {}; leave it out, or read only {address} with --address-column", listed(&likely)
-            )));
-        }
-        let column = match (found.as_slice(), likely.as_slice()) {
-            ([], _)
-                if layout.unit == Some(Unit::Tokens) && self.grid.rows.iter().all(|row| row.width() == 1) =>
-            {
-                return Ok(None);
-            }
-            ([], _) => {
-                return Err(
-                    self.problem("no column has amounts; --each gives every address the same amount".into())
-                );
-            }
-            ([only], _) if is_doubtful(&only.name) || (self.grid.header.is_some() && is_row_number(only)) => {
-                return Err(self.doubtful(only));
-            }
-            ([only], _) => *only,
-            (_, [only]) if names_the_amount(&only.name) => *only,
-            _ => return Err(self.ambiguous(&found, "amount")),
-        };
-        self.check_spill(column, false)?;
-        Ok(Some(column.clone()))
+    /// The columns with a known name of the amount. Without a header, those with numbers.
+    pub fn amounts(&self, address: &Column) -> Vec<&Column> {
+        let is_key = |word: &str| is_in(word, AMOUNT_WORDS) || self.vocabulary.is_asset(word);
+        self.select(|Content { column, numbers, .. }| match self.grid.header {
+            _ if column == address => false,
+            Some(_) => self.vocabulary.is_name(&column.name, is_key, FILLERS),
+            None => *numbers,
+        })
     }
 
-    /// The amounts of a payroll. A header must name them, because the only numbers may be hours or employee numbers.
-    pub fn pay(&self, choice: Option<&str>, address: &Column) -> Result<Column, Problem> {
+    /// An unknown name is never taken for the amount, because the only numbers may be hours or zip codes.
+    pub fn amount(&self, choice: Option<&str>, address: &Column) -> Result<Column, Problem> {
         if let Some(choice) = choice {
             return self.chosen(choice);
         }
-        let found = self.select(|Content { column, numbers, .. }| {
-            column != address && (*numbers || names_the_pay(&column.name) || self.has_amounts(column))
-        });
-        let is_likely = |column: &&Column| {
-            names_the_pay(&column.name) || (self.has_amounts(column) && !describes_the_payee(column))
-        };
-        let likely: Vec<&Column> = found.iter().copied().filter(is_likely).collect();
-        let column = match (found.as_slice(), likely.as_slice()) {
-            ([], _) => return Err(self.problem("no column has amounts".into())),
-            ([only], _) if self.grid.header.is_none() => *only,
-            (_, [only]) if names_the_pay(&only.name) => *only,
-            ([only], _) => return Err(self.doubtful(only)),
-            _ => return Err(self.ambiguous(&found, "amount")),
-        };
-        self.check_spill(column, true)?;
-        Ok(column.clone())
-    }
-
-    /// Whether neither the name of a column nor its cells rule it out as the amount.
-    fn could_be_paid(&self, column: &Column) -> bool {
-        let name = &column.name;
-        let describes = is_row_number(column) || mentions(name, OTHER_WORDS) || mentions(name, NOTE_WORDS);
-        mentions(name, AMOUNT_WORDS) || (!describes && self.has_amounts(column))
-    }
-
-    fn has_amounts(&self, column: &Column) -> bool {
-        self.grid.rows.iter().any(|row| {
-            let (before, number, after) = numbers::parts(row.cell(column.index));
-            !number.is_empty() && [before, after].iter().all(|text| text.is_empty() || units::is_unit(text))
-        })
+        let numbers = self.select(|content| content.numbers && content.column != *address);
+        match self.amounts(address).as_slice() {
+            [only] => Ok((*only).clone()),
+            [] if numbers.is_empty() => {
+                let advice =
+                    if self.vocabulary.has_total() { "" } else { ", or give all the same with --each" };
+                Err(self.problem(format!(
+                    "no column has amounts; separate them from the addresses with commas, semicolons, tabs or pipes{advice}"
+                )))
+            }
+            [] => Err(self.problem(format!(
+                "no column is named like an amount; if it is {}, choose with --amount-column",
+                listed(&numbers)
+            ))),
+            several => Err(self.ambiguous(several, "amount")),
+        }
     }
 
     /// Rejects a row whose cells may have moved to other columns.
@@ -190,40 +153,41 @@ impl<'a> Columns<'a> {
         Ok(())
     }
 
-    /// Under `amount,note`, the unquoted `1,500` fits the header, and so does `25,000` under `amount,rank`. A
-    /// payment cannot be taken back, so there any short number after a whole amount may be a part of it.
-    fn check_spill(&self, amount: &Column, is_payment: bool) -> Result<(), Problem> {
-        let Some(Content { column: next, .. }) = self.all.get(amount.index.saturating_add(1)) else {
+    /// Under `amount,note`, the unquoted `1,500` fits the header, and so does `25,000` under `amount,rank`.
+    pub fn check_spill(&self, amount: &Column, body: &[Row]) -> Result<(), Problem> {
+        let next = self.all.get(amount.index.saturating_add(1));
+        let Some(Content { column: next, .. }) = next.filter(|_| self.grid.format == Format::Delimited(b','))
+        else {
             return Ok(());
         };
-        if self.grid.format != Format::Delimited(b',') {
-            return Ok(());
-        }
-        let is_text = mentions(&next.name, NOTE_WORDS)
-            || self.grid.rows.iter().any(|row| row.cell(next.index).starts_with(char::is_alphabetic));
-        let is_digits =
-            |cell: &str| resembles_number(cell) && cell.chars().all(|c| c.is_ascii_digit() || c == '.');
-        let is_spilled = |cell: &str| {
-            is_digits(cell) && (is_text || (cell.len() == 3 && cell.starts_with('0') && !cell.contains('.')))
-        };
-        let may_continue = |row: &Row| {
+        // How many digits would continue the row's amount.
+        let digits = |row: &Row| {
             let (whole, rest) = (row.cell(amount.index), row.cell(next.index));
-            is_payment
-                && !whole.contains(['.', ','])
-                && is_digits(rest)
-                && rest.find('.').unwrap_or(rest.len()) <= 3
+            let count = rest.bytes().take_while(u8::is_ascii_digit).count();
+            let after = rest.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.').trim();
+            let is_whole = whole.ends_with(|c: char| c.is_ascii_digit()) && !whole.contains(['.', ',']);
+            if is_whole && (after.is_empty() || self.vocabulary.is_asset(after)) { count } else { 0 }
         };
-        let is_doubtful = |row: &&Row| is_spilled(row.cell(next.index)) || may_continue(row);
-        match self.grid.rows.iter().filter(is_doubtful).find(|row| self.check_fit(row).is_ok()) {
-            Some(row) => {
-                let both = quoted(&format!("{},{}", row.cell(amount.index), row.cell(next.index)));
-                let problem = format!(
-                    "{both} may be one amount; put it in quotes, or choose {amount} with --amount-column"
-                );
-                Err((row.line, problem))
-            }
-            None => Ok(()),
-        }
+        let is_text = mentions(&next.name, NOTE_WORDS)
+            || (self.grid.header.is_some() && next.name.is_empty())
+            || body.iter().any(|row| row.cell(next.index).starts_with(char::is_alphabetic));
+        // Only a total can tell a column of nothing but such numbers from groups of thousands.
+        let may_be_groups = !self.vocabulary.has_total()
+            && body.iter().all(|row| digits(row) == 3 || row.cell(next.index).is_empty());
+        let is_split = |row: &&Row| match digits(row) {
+            1 | 2 => is_text,
+            3 => is_text || may_be_groups || row.cell(next.index).starts_with('0'),
+            _ => false,
+        };
+        let Some(row) = body.iter().filter(is_split).find(|row| self.check_fit(row).is_ok()) else {
+            return Ok(());
+        };
+        let (whole, rest) = (row.cell(amount.index), row.cell(next.index));
+        let [both, alone] = [format!("{whole},{rest}"), format!("{whole}.00")].map(|text| quoted(&text));
+        Err((
+            row.line,
+            format!("{both} may be one amount; if so, put it in quotes, and if not, write {alone}"),
+        ))
     }
 
     /// The column with this name or number.
@@ -248,56 +212,12 @@ impl<'a> Columns<'a> {
         self.problem(format!("{} may be the {role}; choose with --{role}-column", listed(candidates)))
     }
 
-    fn doubtful(&self, column: &Column) -> Problem {
-        self.problem(format!("{column} may not be the amount column; if it is, and in no other currency, confirm with --amount-column"))
-    }
-
     fn problem(&self, text: String) -> Problem {
         (self.grid.first_line(), text)
     }
 }
 
-/// Exports of data frames number their rows in a first column without a name.
-fn is_row_number(column: &Column) -> bool {
-    column.index == 0 && column.name.is_empty()
-}
-
-/// Whether a name means the amount and nothing else: `Amount (XMS)`, but not `amount staked`.
-fn names_the_amount(name: &str) -> bool {
-    let is_plain = |word: &String| is_in(word, AMOUNT_WORDS) || is_in(word, FILLERS) || units::is_unit(word);
-    mentions(name, AMOUNT_WORDS) && words(name).iter().all(is_plain)
-}
-
-/// Like [`names_the_amount`], and also `Net pay` or just `USDM`.
-fn names_the_pay(name: &str) -> bool {
-    let is_pay = |word: &String| is_in(word, AMOUNT_WORDS) || is_in(word, PAY_WORDS) || units::is_asset(word);
-    let is_plain = |word: &String| is_pay(word) || is_in(word, FILLERS) || units::is_unit(word);
-    let words = words(name);
-    words.iter().any(is_pay) && words.iter().all(is_plain)
-}
-
-/// Whether a column of numbers is surely not the pay, like `Employee no.`, but unlike `This month`.
-fn describes_the_payee(column: &Column) -> bool {
-    let describes =
-        |word: &String| [OTHER_WORDS, NOTE_WORDS, STAFF_WORDS].iter().any(|known| is_in(word, known));
-    match words(&column.name).as_slice() {
-        [] => is_row_number(column),
-        words => words.iter().all(describes) || words.last().is_some_and(|word| is_in(word, "id date")),
-    }
-}
-
-/// Whether the name of the only column of numbers suggests something else. An unknown word does not, because
-/// it may be "amount" in another language.
-fn is_doubtful(name: &str) -> bool {
-    let is_capitals = name.contains(char::is_uppercase) && !name.contains(char::is_lowercase);
-    // Like STARS or ustars.
-    let is_ticker = is_capitals || name.starts_with('u');
-    let has_known_unit = words(name).iter().any(|word| units::is_unit(word));
-    let is_qualified = is_ticker || name.contains(['(', '[']) || mentions(name, AMOUNT_WORDS);
-    mentions(name, OTHER_WORDS) || (is_qualified && !has_known_unit && !names_the_amount(name))
-}
-
-fn listed(columns: &[&Column]) -> String {
+pub fn listed(columns: &[&Column]) -> String {
     let mut names: Vec<String> = columns.iter().take(MAX_NAMED).map(ToString::to_string).collect();
     if columns.len() > MAX_NAMED {
         names.push("a later one".into());

@@ -2,6 +2,8 @@
 
 use super::cells::{ADDRESS_WORDS, has_prefix, is_in, resembles_address, resembles_number};
 use super::problems::Problem;
+use super::{Column, delimited, json};
+use crate::io::text::unix_lines;
 
 /// Keeps the time to read a file proportional to its size.
 pub const MAX_COLUMNS: usize = 256;
@@ -43,6 +45,12 @@ pub struct Grid {
 }
 
 impl Grid {
+    pub fn read(text: &str, prefix: &str) -> Result<Self, Problem> {
+        let text = unix_lines(text.trim_start_matches('\u{feff}'));
+        let is_json = text.trim_start().starts_with(['[', '{']);
+        if is_json { json::read(&text, prefix) } else { delimited::read(&text, prefix) }
+    }
+
     /// Separates titles and the header from the rows. A line with anything like an address is always a row,
     /// so that no account is skipped.
     pub fn new(format: Format, mut lines: Vec<Row>, prefix: &str) -> Result<Self, Problem> {
@@ -71,6 +79,14 @@ impl Grid {
     /// The name of a column; empty if it has none.
     pub fn name(&self, index: usize) -> &str {
         self.header.as_ref().map_or("", |header| header.cell(index))
+    }
+
+    pub fn column(&self, index: usize) -> Column {
+        Column { index, name: self.name(index).into() }
+    }
+
+    pub fn columns(&self) -> impl Iterator<Item = Column> {
+        (0..self.width()).map(|index| self.column(index))
     }
 
     /// The number of columns.

@@ -53,7 +53,7 @@ impl File<'_> {
         };
         if fields.keys().any(|key| resembles_address(trimmed(key))) {
             return named(fields.into_iter().map(|(key, value)| {
-                let mut cells = flattened(if is_nested(value) { "" } else { "value" }, value, DEPTH);
+                let mut cells = flattened(if is_nested(value) { "" } else { "amount" }, value, DEPTH);
                 cells.insert(0, ("key".into(), trimmed(&key).into()));
                 (self.line(value), cells)
             }));

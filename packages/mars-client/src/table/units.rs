@@ -1,180 +1,259 @@
-//! The unit of the amounts, and the places where a table may name another.
+//! Finds the unit of each amount.
+//!
+//! The amount's own cell, its header or a column of assets can name it. A title, a currency sign or a currency's code
+//! can only contradict it. No currency is converted.
 
-use std::fmt;
-use std::str::FromStr;
+use std::collections::BTreeMap;
 
+use super::Column;
 use super::cells::{is_currency_sign, is_in, words};
 use super::grid::{Grid, Row};
-use super::numbers::{self, Mark};
-use super::problems::Problem;
-use super::{Column, Layout};
+use crate::checkout::Currency;
 use crate::io::text::quoted;
+use crate::network::Asset;
 
-/// Each also counts with a `u` in front.
-const ASSETS: &str =
-    "xms mars usdm usdc usdt busd dai usd eur gbp chf btc eth bnb atom osmo juno luna tia inj";
-const MEASURES: &str = "% percent percentage pct bps dollars cents sats wei gwei micro microxms milli base raw atomic units k m 000 000s 1e6 e6 thousand thousands million millions";
-/// The codes of ISO 4217 that are no English word or name, and the common names and abbreviations of currencies.
-const CURRENCIES: &str = "aed afn amd ang aoa ars aud awg azn bbd bdt bgn bhd bif bmd bnd brl bsd btn bwp byn bzd cad cdf \
-    clp cny cop crc cve czk djf dkk dop dzd egp ern etb fjd fkp ghs gip gmd gnf gtq gyd hkd hnl htg huf idr ils inr iqd irr isk \
-    jmd jod jpy kes kgs khr kmf kpw krw kwd kyd kzt lak lbp lkr lrd lsl lyd mdl mga mkd mmk mnt mru mur mvr mwk mxn myr mzn nad \
-    ngn nio nok npr nzd omr pab pgk php pkr pln pyg qar rmb rsd rub rwf sar sbd scr sdg sek sgd shp sle srd ssp stn syp szl thb \
-    tjs tmt tnd ttd twd tzs uah ugx uyu uzs ves vnd vuv wst xaf xcd xof xpf yer zar zmw zwg baht dinars dirhams euro euros \
-    francs kroner kronor lira naira peso pesos pounds reais rubles rupees rupiah shillings yen yuan zloty \
-    canadian australian singapore fcfa cfa kč kr ksh lei rm rp rs tl zł грн руб 元 円 원";
-/// Its other codes. They count in capitals, or where a unit is announced.
-const WORDLIKE_CURRENCIES: &str = "all bam bob cup gel mad mop pen ron sos top try";
-/// Words that announce a unit.
-pub const LABELS: &str =
-    "denom denomination unit units currency token ccy moneda moeda devise symbol ticker asset coin decimals";
+/// Names of a column that holds units, even unknown ones.
+const UNIT_COLUMNS: &str = "asset token currency denom decimals";
+/// These fit whole units of an asset with USD in its symbol.
+const DOLLARS: &str = "$ us$ $us usd us dollar dollars";
+/// A list has no total that would expose a scale. The second kind stands for base units.
+const SCALES: [&str; 2] = [
+    "% percent percentage pct bps cents wei gwei milli k m 000 000s thousand thousands million millions",
+    "micro microxms base raw atomic units 1e6 e6",
+];
 
-/// The unit of a table's amounts.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Unit {
-    Xms,
-    /// Millionths of an XMS.
-    Uxms,
-    /// Tokens of a drop. In a list of nothing but addresses, each gets one.
-    Tokens,
+/// An asset, counted in units of 10^`exponent` base units.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Denomination<'a> {
+    pub asset: &'a Asset,
+    pub exponent: u32,
 }
 
-impl fmt::Display for Unit {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Xms => "XMS",
-            Self::Uxms => "uxms",
-            Self::Tokens => "tokens",
-        })
+impl Denomination<'_> {
+    fn name(&self) -> &str {
+        let Self { asset, exponent } = self;
+        let mut names = asset.units().filter(|(name, it)| it == exponent && !name.starts_with("cw20:"));
+        names.next().filter(|_| *exponent != asset.decimals()).map_or(&asset.symbol, |(name, _)| name)
     }
 }
 
-/// Parses a unit of XMS.
-impl FromStr for Unit {
-    type Err = &'static str;
+/// The words that stand for money in one table.
+pub struct Vocabulary<'a> {
+    /// By symbol, denom and token contract, in lower case. None if the name has several meanings.
+    assets: BTreeMap<String, Option<Denomination<'a>>>,
+    /// The unit of a number that has none.
+    default: Option<Denomination<'a>>,
+    /// A list has no total, and no unit but the default.
+    is_list: bool,
+}
 
-    fn from_str(text: &str) -> Result<Self, Self::Err> {
-        match text.to_ascii_lowercase().as_str() {
-            "xms" => Ok(Self::Xms),
-            "uxms" => Ok(Self::Uxms),
-            _ => Err("expected XMS or uxms"),
+impl<'a> Vocabulary<'a> {
+    pub fn of_payroll(known: &'a [Asset], default: Option<Denomination<'a>>) -> Self {
+        let mut assets = BTreeMap::<String, Option<Denomination>>::new();
+        for asset in known {
+            // Other tools name a token by its contract, and count whole tokens.
+            let contract = asset.cw20_address().map(|address| (address, asset.decimals()));
+            for (name, exponent) in
+                asset.units().filter(|(name, _)| !name.starts_with("cw20:")).chain(contract)
+            {
+                let unit = Some(Denomination { asset, exponent });
+                let known = assets.entry(name.to_lowercase()).or_insert(unit);
+                *known = unit.filter(|_| *known == unit);
+            }
         }
+        Self { assets, default, is_list: false }
     }
-}
 
-impl Unit {
-    /// The amount of an entry, from a cell in this unit.
-    pub(super) fn amount(self, cell: &str, mark: Mark) -> Result<u128, String> {
-        if cell.is_empty() {
-            return Err("the amount is missing".into());
-        }
-        let (number, suffix) = numbers::split(cell);
-        numbers::check_exponent(suffix).map_err(|why| format!("{} {why}", quoted(cell)))?;
-        if !suffix.is_empty() && suffix.parse() != Ok(self) {
-            let advice =
-                if self == Self::Xms && suffix.parse() == Ok(Self::Uxms) { "; see --unit" } else { "" };
-            return Err(format!("{} is not a plain number of {self}{advice}", quoted(cell)));
-        }
-        let decimals = if self == Self::Uxms { 0 } else { 6 };
-        numbers::base_units(number, mark, decimals).map_err(|why| format!("{} {why}", quoted(cell)))
+    pub fn of_list(known: &'a [Asset], unit: Denomination<'a>) -> Self {
+        Self { is_list: true, ..Self::of_payroll(known, Some(unit)) }
     }
-}
 
-pub fn is_unit(word: &str) -> bool {
-    is_asset(word) || is_currency(word) || is_in(word, MEASURES)
-}
+    pub fn has_total(&self) -> bool {
+        !self.is_list
+    }
 
-pub fn is_currency(word: &str) -> bool {
-    (word.contains(is_currency_sign) && word.chars().count() <= 4 && !word.contains(char::is_numeric))
-        || is_in(word.trim_end_matches('.'), CURRENCIES)
-        || (is_in(word, WORDLIKE_CURRENCIES) && !word.contains(char::is_lowercase))
-}
+    fn find(&self, word: &str) -> Option<Option<Denomination<'a>>> {
+        let word = word.to_lowercase();
+        let name = ["cw20:", "native:", "$"].iter().find_map(|kind| word.strip_prefix(kind));
+        self.assets.get(name.unwrap_or(&word)).copied()
+    }
 
-pub fn is_asset(word: &str) -> bool {
-    is_in(word, ASSETS)
-        || word.strip_prefix('u').is_some_and(|asset| is_in(asset, ASSETS))
-        || ["ibc/", "factory/", "cw20:"].iter().any(|kind| word.starts_with(kind))
-}
+    pub fn is_asset(&self, word: &str) -> bool {
+        self.find(word).is_some()
+    }
 
-/// Rejects a table that names another unit in a title, in the name of the amounts or in a column of units.
-pub fn check(grid: &Grid, amount: &Column, layout: &Layout) -> Result<(), Problem> {
-    let mut named: Vec<String> = words(&amount.name).into_iter().filter(|word| is_unit(word)).collect();
-    if layout.unit == Some(Unit::Tokens) {
-        if named.is_empty() || layout.amount_column.is_some() {
+    fn is_scale(&self, word: &str) -> bool {
+        self.is_list && SCALES.iter().any(|scales| is_in(word, scales))
+    }
+
+    pub fn is_unit(&self, word: &str) -> bool {
+        let is_sign =
+            word.contains(is_currency_sign) && word.chars().all(|c| c.is_alphabetic() || is_currency_sign(c));
+        is_sign
+            || is_in(word, "dollar dollars")
+            || Currency::is_code(word)
+            || self.is_asset(word)
+            || self.is_scale(word)
+    }
+
+    /// The same among other text, where "Bob" and "Ron" are people.
+    fn is_surely_unit(&self, word: &str) -> bool {
+        let is_capitalized = word.starts_with(char::is_uppercase) && word.ends_with(char::is_lowercase);
+        self.is_unit(word) && !(is_capitalized && Currency::is_code(word))
+    }
+
+    /// Whether a text has a word that `is_key`, and otherwise only `fillers` and units.
+    pub fn is_name(&self, text: &str, is_key: impl Fn(&str) -> bool, fillers: &str) -> bool {
+        let words = words(text);
+        let fits = |word: &String| is_key(word) || is_in(word, fillers) || self.is_unit(word);
+        words.iter().any(|word| is_key(word)) && words.iter().all(fits)
+    }
+
+    fn in_name(&self, name: &str, place: &str) -> Vec<Mention> {
+        let units = words(name).into_iter().filter(|word| self.is_unit(word));
+        units.map(|word| Mention::new(&word, place)).collect()
+    }
+
+    /// A title is prose, so the protocol's name and two codes that are English words count only if they are announced.
+    fn in_title(&self, title: &Row) -> Vec<Mention> {
+        let (mut found, mut before) = (vec![], [String::new(), String::new()]);
+        for word in words(&title.cells.join(" ").replace('.', "")) {
+            let [noun, last] = before;
+            let follows_in = is_in(&last, "in");
+            let is_announced =
+                is_in(&last, "denom decimals") || (follows_in && is_in(&noun, "amount amounts figures"));
+            let is_unit = match self.is_scale(&word) {
+                true => follows_in,
+                false => self.is_surely_unit(&word) && !is_in(&word, "mars all top"),
+            };
+            if is_announced || is_unit {
+                found.push(Mention::new(&word, &format!("line {}", title.line)));
+            }
+            before = [last, word];
+        }
+        found
+    }
+
+    /// Checks that a mention fits a unit that comes from `source`.
+    fn agree(
+        &self,
+        Mention { text, place }: &Mention,
+        unit: Denomination,
+        source: &str,
+    ) -> Result<(), String> {
+        let ([_, base_units], Denomination { asset, exponent }) = (SCALES, unit);
+        let found = self.find(text);
+        let fits = match found {
+            Some(found) => found == Some(unit),
+            None if is_in(text, DOLLARS) => asset.symbol.contains("USD") && exponent == asset.decimals(),
+            None => is_in(text, unit.name()) || (self.is_list && exponent == 0 && is_in(text, base_units)),
+        };
+        if fits {
             return Ok(());
         }
-        let problem =
-            format!("{amount} may not be a number of tokens; if it is, say so with --amount-column");
-        return Err((grid.first_line(), problem));
+        let why = match found {
+            Some(None) => "that can mean several assets",
+            Some(Some(other)) if self.is_list && other.asset == asset => "see --unit",
+            None if self.is_list && is_in(text, base_units) => "see --unit",
+            _ => "amounts are never converted, so remove it only if it is not their unit",
+        };
+        Err(format!("{place} says {}, but {source} is in {}; {why}", quoted(text), unit.name()))
     }
-    if named.len() > 1 {
-        // As in `micro XMS`, the other word decides.
-        named.retain(|word| word != "xms");
-    }
-    for word in named {
-        agree(&word, layout.unit).map_err(|why| (grid.first_line(), format!("{amount} {why}")))?;
-    }
-    for title in &grid.titles {
-        for word in in_title(title, |word| word == "uxms") {
-            agree(&word, layout.unit).map_err(|why| (title.line, format!("this line {why}")))?;
-        }
-    }
-    (0..grid.width())
-        .filter(|index| *index != amount.index)
-        .try_for_each(|index| check_column(grid, index, layout.unit))
 }
 
-/// The words of a title that are announced as a unit, like "in cents", or that are one wherever they stand.
-pub fn in_title(title: &Row, is_plainly_unit: impl Fn(&str) -> bool) -> Vec<String> {
-    let (mut found, mut before) = (vec![], String::new());
-    for word in words(&title.cells.join(" ")) {
-        let may_be_unit = is_unit(&word) || (is_in(&word, WORDLIKE_CURRENCIES) && word != "all");
-        let is_announced =
-            is_in(&before, "denom decimals") || (may_be_unit && (before == "in" || is_in(&before, LABELS)));
-        if is_announced || is_plainly_unit(&word) {
-            found.push(word.clone());
-        }
-        before = word;
+/// A unit that is written somewhere.
+struct Mention {
+    text: String,
+    place: String,
+}
+
+impl Mention {
+    fn new(text: &str, place: &str) -> Self {
+        Self { text: text.into(), place: place.into() }
     }
-    found
 }
 
-/// Whether the name of a column says that it holds units.
-pub fn is_label(name: &str) -> bool {
-    words(name).last().is_some_and(|word| is_in(word, LABELS))
+/// The places in which one table names units.
+pub struct Units<'a> {
+    vocabulary: &'a Vocabulary<'a>,
+    header: Vec<Mention>,
+    titles: Vec<Mention>,
+    /// The columns of units, and whether they have an asset.
+    columns: Vec<(Column, bool)>,
 }
 
-/// If a column holds units, they must all be the same, and the right one.
-fn check_column(grid: &Grid, index: usize, unit: Option<Unit>) -> Result<(), Problem> {
-    let column = Column { index, name: grid.name(index).into() };
-    let cells =
-        || grid.rows.iter().map(|row| (row.line, row.cell(index))).filter(|(_, cell)| !cell.is_empty());
-    let has_units = is_label(&column.name)
-        || cells().any(|(_, cell)| cell.eq_ignore_ascii_case("uxms"))
-        || (column.name.is_empty() && cells().any(|(_, cell)| is_asset(cell)))
-        || cells().all(|(_, cell)| is_asset(cell));
-    let Some((line, first)) = cells().next().filter(|_| has_units) else { return Ok(()) };
-    if let Some((line, other)) = cells().find(|(_, cell)| !cell.eq_ignore_ascii_case(first)) {
-        return Err((
-            line,
-            format!("{column} has both {} and {}; a list has one unit", quoted(first), quoted(other)),
-        ));
+impl<'a> Units<'a> {
+    pub fn of(
+        grid: &Grid,
+        body: &[Row],
+        [address, amount]: [&Column; 2],
+        vocabulary: &'a Vocabulary<'a>,
+    ) -> Self {
+        let of_units = |column: Column| {
+            let cells = || body.iter().map(|row| row.cell(column.index)).filter(|cell| !cell.is_empty());
+            let has_asset = cells().any(|cell| vocabulary.is_asset(cell));
+            let has_units =
+                is_in(&column.name, UNIT_COLUMNS) || cells().all(|cell| vocabulary.is_surely_unit(cell));
+            (has_asset || has_units).then_some((column, has_asset))
+        };
+        Self {
+            vocabulary,
+            header: vocabulary.in_name(&amount.name, &amount.to_string()),
+            titles: grid.titles.iter().flat_map(|title| vocabulary.in_title(title)).collect(),
+            columns: grid.columns().filter(|it| it != address && it != amount).filter_map(of_units).collect(),
+        }
     }
-    agree(first, unit).map_err(|why| (line, format!("{column} {why}")))
-}
 
-/// A chosen unit overrides a foreign one, but XMS and uxms never stand for each other.
-fn agree(named: &str, chosen: Option<Unit>) -> Result<(), String> {
-    match (named.parse::<Unit>(), chosen) {
-        (Ok(Unit::Uxms), None) => {
-            Err("says uxms, not XMS; to read millionths of an XMS, add --unit uxms".into())
+    /// The unit of a row whose amount has these texts around its number.
+    pub fn of_row(&self, row: &Row, around: [&str; 2]) -> Result<Denomination<'a>, String> {
+        let lacks = |(column, has_asset): &&(Column, bool)| {
+            *has_asset && !self.vocabulary.is_asset(row.cell(column.index))
+        };
+        if let Some((column, _)) = self.columns.iter().find(lacks) {
+            let cell = quoted(row.cell(column.index));
+            return Err(format!("{column} names assets, but {cell} is not an asset of this network"));
         }
-        (Ok(named), Some(chosen)) if named != chosen => {
-            Err(format!("says {named}, but --unit says {chosen}"))
-        }
-        (Err(_), None) => Err(format!(
-            "says {}, not XMS; to pay these numbers unconverted, add --unit XMS or --unit uxms",
-            quoted(named)
-        )),
-        _ => Ok(()),
+        self.unit(&self.in_row(row, around), self.vocabulary.default)
+    }
+
+    /// The same for the row of the total, whose label is like "Total (USDM)".
+    pub fn of_total(
+        &self,
+        row: &Row,
+        around: [&str; 2],
+        label: &str,
+        usual: Option<Denomination<'a>>,
+    ) -> Result<Denomination<'a>, String> {
+        let mut own = self.in_row(row, around);
+        own.retain(|mention| mention.text != label);
+        own.extend(self.vocabulary.in_name(label, "the total's label"));
+        self.unit(&own, usual)
+    }
+
+    fn in_row(&self, row: &Row, around: [&str; 2]) -> Vec<Mention> {
+        let in_cell =
+            around.into_iter().filter(|text| !text.is_empty()).map(|text| Mention::new(text, "the amount"));
+        let columns = self.columns.iter().filter(|(column, _)| !row.cell(column.index).is_empty());
+        in_cell
+            .chain(columns.map(|(column, _)| Mention::new(row.cell(column.index), &column.to_string())))
+            .collect()
+    }
+
+    /// The first asset that the header or the row names, or else `default`, if nothing contradicts it.
+    fn unit(&self, own: &[Mention], default: Option<Denomination<'a>>) -> Result<Denomination<'a>, String> {
+        let (vocabulary, mentions) = (self.vocabulary, self.header.iter().chain(own));
+        let named = mentions.clone().find_map(|it| Some((vocabulary.find(&it.text)??, it.place.as_str())));
+        let (unit, source) = match (named, default) {
+            (_, Some(unit)) if vocabulary.is_list => (unit, "the list"),
+            (Some(named), _) => named,
+            (None, Some(unit)) => (unit, "the total"),
+            (None, None) => {
+                return Err(
+                    "the asset is not named, and the total has several; add a column of assets".into()
+                );
+            }
+        };
+        mentions.chain(&self.titles).try_for_each(|mention| vocabulary.agree(mention, unit, source))?;
+        Ok(unit)
     }
 }

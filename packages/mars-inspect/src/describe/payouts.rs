@@ -3,13 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{BankMsg, CosmosMsg, Uint128, WasmMsg};
-use mars_client::chain::Chain;
+use mars_client::proto::cosmos::auth::v1beta1::{QueryAccountRequest, QueryAccountResponse};
+use mars_client::proto::cosmos::authz::v1beta1::MsgExec;
 use mars_client::protocol::decode;
-use mars_client::{Error, Kind, Mars};
+use mars_client::tx::message::unpack;
+use mars_client::{AccountId, Any, Error, Mars};
 use mars_format::figures::{count, length};
 use mars_types::{AssetUnchecked, Contract, token, treasury};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+
+use super::quoted;
+use super::tx_message::as_in_proposal;
 
 /// A payment without a message for its recipient.
 #[derive(PartialEq, Eq)]
@@ -35,6 +40,16 @@ impl Payout {
             _ => Vec::from_iter(Self::of_token(mars, message).or_else(|| Self::of_treasury(mars, message))),
         };
         messages.iter().flat_map(of_message).collect()
+    }
+
+    /// The same for a message of a transaction, also within grants.
+    pub fn in_transaction(mars: &Mars, message: &Any) -> Vec<Self> {
+        match unpack(message) {
+            Some(MsgExec { msgs, .. }) => {
+                msgs.iter().flat_map(|inner| Self::in_transaction(mars, inner)).collect()
+            }
+            None => Self::all(mars, as_in_proposal(message).map(|(_, call)| call).as_slice()),
+        }
     }
 
     fn of_token(mars: &Mars, message: &CosmosMsg) -> Option<Self> {
@@ -85,29 +100,34 @@ pub struct Total {
 pub struct Summary {
     pub count: usize,
     pub totals: Vec<Total>,
-    /// Payees that have never held a coin, as happens with a wrong address. None if no node was asked.
+    /// The payees whose addresses deserve a second look. None if no node was asked.
     pub new_accounts: Option<Vec<String>>,
 }
 
 impl Summary {
-    pub async fn of(chain: Option<&Chain>, payouts: &[Payout]) -> Result<Self, Error> {
+    pub fn of(payouts: &[Payout]) -> Self {
         let mut sums = BTreeMap::<&AssetUnchecked, Uint128>::new();
         for Payout { asset, amount, .. } in payouts {
             let sum = sums.entry(asset).or_default();
             *sum = sum.saturating_add(*amount);
         }
         let totals = sums.into_iter().map(|(asset, amount)| Total { asset: asset.clone(), amount }).collect();
-        let new_accounts = match chain {
-            Some(chain) => Some(new_accounts(chain, payouts).await?),
-            None => None,
-        };
-        Ok(Self { count: payouts.len(), totals, new_accounts })
+        Self { count: payouts.len(), totals, new_accounts: None }
+    }
+
+    /// Also finds the payees that the chain has never seen.
+    pub async fn with_new_accounts(mars: &Mars, payouts: &[Payout]) -> Result<Self, Error> {
+        Ok(Self { new_accounts: Some(new_accounts(mars, payouts).await?), ..Self::of(payouts) })
     }
 
     /// Like `2 payments of 5 USDM and 7 XMS in all`.
     pub fn headline(&self, mars: &Mars) -> String {
-        let totals: Vec<String> =
-            self.totals.iter().map(|it| mars.show_amount(&it.asset, it.amount)).collect();
+        let total = |Total { asset, amount }: &Total| {
+            let text = mars.show_amount(asset, *amount);
+            // The author of a transaction file can write anything as a denom.
+            if asset.to_string().chars().all(|c| c.is_ascii_graphic()) { text } else { quoted(&text) }
+        };
+        let totals: Vec<String> = self.totals.iter().map(total).collect();
         format!("{} of {} in all", count(length(self.count), "payment"), totals.join(" and "))
     }
 
@@ -129,14 +149,22 @@ impl Summary {
     }
 }
 
-async fn new_accounts(chain: &Chain, payouts: &[Payout]) -> Result<Vec<String>, Error> {
+/// An invalid address is left to the simulation. Any other failed look-up is an error.
+async fn new_accounts(mars: &Mars, payouts: &[Payout]) -> Result<Vec<String>, Error> {
+    let is_valid =
+        |account: &&String| account.parse::<AccountId>().is_ok_and(|id| id.prefix() == mars.prefix());
     let (mut seen, mut new) = (BTreeSet::new(), vec![]);
-    for Payout { account, .. } in payouts.iter().filter(|payout| seen.insert(&payout.account)) {
-        match chain.account(account).await {
-            Err(error) if error.kind() == Kind::NotFound => new.push(account.clone()),
-            Err(error @ Error::Unreachable { .. }) => return Err(error),
-            // An invalid address fails in the simulation, and an account of an unknown type is not new.
-            _ => {}
+    for account in payouts.iter().map(|payout| &payout.account).filter(is_valid).filter(|it| seen.insert(*it))
+    {
+        // The account is not decoded, because its type may be unknown.
+        let request = QueryAccountRequest { address: account.clone() };
+        match mars
+            .chain()
+            .query::<_, QueryAccountResponse>("/cosmos.auth.v1beta1.Query/Account", &request)
+            .await
+        {
+            Err(Error::NotFound(_)) => new.push(account.clone()),
+            found => drop(found?),
         }
     }
     Ok(new)

@@ -70,7 +70,7 @@ async fn action(mars: &Mars, facts: &mut Facts, message: &Any) -> Option<Action>
 }
 
 /// The sender, and the message with which a proposal would do the same.
-fn as_in_proposal(message: &Any) -> Option<(String, CosmosMsg)> {
+pub(super) fn as_in_proposal(message: &Any) -> Option<(String, CosmosMsg)> {
     if let Some(MsgSend { from_address, to_address, amount }) = unpack(message) {
         return Some((from_address, BankMsg::Send { to_address, amount: contract_coins(amount)? }.into()));
     }

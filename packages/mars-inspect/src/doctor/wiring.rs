@@ -1,7 +1,7 @@
 //! Checks that the contracts refer to each other as the network file lists them.
 
-use mars_client::Mars;
 use mars_client::network::names::{COLLECTOR, INCENTIVES};
+use mars_client::{Error, Mars};
 use serde_json::{Map, Value, json};
 
 use super::Checkup;
@@ -10,11 +10,17 @@ use super::code::Deployed;
 impl Checkup {
     /// Only a warning, because the DAO may have replaced a contract that the file still lists.
     pub(super) async fn wiring(&mut self, mars: &Mars, deployed: &[Deployed<'_>]) {
-        let mut strays = vec![];
+        let (query, mut strays) = (json!({"config": {}}), vec![]);
         for Deployed { name, listed, .. } in deployed {
-            // Tokens have no configuration.
-            let config: Map<String, Value> =
-                mars.chain().smart(&listed.address, &json!({"config": {}})).await.unwrap_or_default();
+            let config: Map<String, Value> = match mars.chain().smart(&listed.address, &query).await {
+                Ok(config) => config,
+                // Tokens have no configuration.
+                Err(Error::Rejected(refused)) if refused.does_not_know(&query) => continue,
+                Err(error) => {
+                    self.record(format!("links of {name}"), Err(error.to_string()));
+                    continue;
+                }
+            };
             for (field, value) in &config {
                 let expected = match field.as_str() {
                     "fee_collector" => COLLECTOR,

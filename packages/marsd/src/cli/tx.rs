@@ -20,7 +20,7 @@ pub enum Tx {
     /// Send coins
     #[command(subcommand)]
     Bank(bank::tx::Bank),
-    /// Pay every account in a spreadsheet, in one transaction
+    /// Pay every account in a spreadsheet, in one transaction; needs --total, and --note as a name that is paid only once
     Payroll(token::payroll::Pay),
     /// Store, instantiate, execute and migrate contracts
     #[command(subcommand)]

@@ -265,6 +265,7 @@ impl Failure {
                     "check marsd query tx {other}; sending it again would do the same twice"
                 ));
             }
+            Error::Overtaken { .. } => "that may be the same payroll; run this again once it is in a block",
             Error::NotIncluded { .. } => {
                 "it did nothing and paid no fee; send it again, unless you have already repeated it"
             }

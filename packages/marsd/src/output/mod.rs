@@ -37,7 +37,7 @@ impl OutputFormat {
 }
 
 /// The result of a command.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Output {
     json: Value,
     text: String,

@@ -7,6 +7,7 @@ use mars_codec::tx::PubKey;
 use mars_format::figures::grouped;
 use mars_format::tx_file::TxFile;
 use mars_format::tx_file::multisig::Multisig;
+use mars_inspect::describe::payouts::{Payout, Summary};
 use mars_inspect::describe::tx_message::{self, account, coins, date, numbered};
 use mars_inspect::describe::{Facts, quoted};
 use serde_json::{Map, Value};
@@ -24,7 +25,10 @@ pub async fn explained(context: &Context, file: &TxFile) -> (Output, Vec<String>
             Err(undecoded) => tx_message::marked(&undecoded.json),
         });
     }
-    let rows = terms(context, file);
+    let payouts = file.messages.iter().flatten().flat_map(|message| Payout::in_transaction(context, message));
+    let summary = Summary::of(&payouts.collect::<Vec<_>>());
+    let mut rows = Vec::from_iter((summary.count > 1).then(|| ("total", summary.headline(context))));
+    rows.extend(terms(context, file));
     let mut json: Map<String, Value> =
         rows.iter().map(|(name, value)| (name.replace(' ', "_"), value.as_str().into())).collect();
     let text = format!("{}\n{}", numbered(&messages), fields(rows));

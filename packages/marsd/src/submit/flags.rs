@@ -35,6 +35,9 @@ pub struct TxArgs {
     /// See [`TxArgs::accepting`].
     #[arg(skip)]
     pub gifts: Gifts,
+    /// See [`mars_client::tx::Signer::up_to_sequence`].
+    #[arg(skip)]
+    pub max_sequence: Option<u64>,
 }
 
 #[derive(Debug, Clone, Args)]

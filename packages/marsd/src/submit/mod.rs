@@ -63,7 +63,7 @@ impl TxArgs {
             }
             None => Signer::for_address(context.chain().clone(), chain_id, self.signer(context)?),
         };
-        Ok(estimator.with_fee_granter(self.flags.fee_granter(context)?))
+        Ok(estimator.with_fee_granter(self.flags.fee_granter(context)?).up_to_sequence(self.max_sequence))
     }
 
     /// The account that signs.
@@ -222,7 +222,8 @@ async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
         let tx = impersonated(context, estimator.address(), sending).await?;
         return Ok(with_receipt(context, &tx, (draft.receipt)(context, &tx)));
     };
-    let signer = context.signer(&chain_id, &key)?.with_fee_granter(fee_granter);
+    let signer =
+        context.signer(&chain_id, &key)?.with_fee_granter(fee_granter).up_to_sequence(args.max_sequence);
     if args.no_wait {
         return Ok(accepted(settled(context, signer.broadcast(&messages, &options, &report).await)?));
     }

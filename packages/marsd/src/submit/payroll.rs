@@ -7,18 +7,20 @@ use cosmwasm_std::Uint128;
 use mars_client::coins::Lookup;
 use mars_client::io::text;
 use mars_client::network::amount::Amount;
+use mars_client::payroll::History;
 use mars_client::plan::Reason;
 use mars_client::recipient::Role;
-use mars_client::table::{Mark, Payment, PaymentLayout, Payments};
+use mars_client::table::{Mark, Payment, Payments};
 use mars_format::figures::amount_text;
 use mars_inspect::describe::payouts::{Payout, Summary};
 use mars_types::AssetUnchecked;
 use serde_json::{Value, json};
 
+use super::flags::TxArgs;
 use super::terms::NamedGifts;
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::input::table::ColumnArgs;
+use crate::input::table::{ColumnArgs, note_skipped};
 use crate::output::table::list;
 use crate::output::{Output, columns};
 
@@ -27,9 +29,9 @@ pub const MAX_PAYMENTS: usize = 200;
 
 #[derive(Debug, Default, PartialEq, Args)]
 pub struct PayrollArgs {
-    /// Asset of the amounts, like USDM or uusdm [default: as the table says]
-    #[arg(long)]
-    pub asset: Option<String>,
+    /// What the rows must add up to, like 11933.60USDM or 1200USDM,8000XMS; required. Take it from the approved payroll
+    #[arg(long, value_name = "AMOUNTS")]
+    pub total: Option<String>,
     #[command(flatten)]
     pub columns: ColumnArgs,
     /// Decimal separator of the amounts [default: detected from the table]
@@ -42,7 +44,6 @@ pub struct PayrollArgs {
 /// Payments that have passed the checks of a single transfer.
 pub struct Payroll {
     pub table: Payments,
-    pub summary: Summary,
 }
 
 /// Refuses more payments than `holder`, like "a transaction", has room for.
@@ -65,28 +66,39 @@ impl PayrollArgs {
         (max, holder): (usize, &'static str),
     ) -> Result<Payroll, Failure> {
         context.network_file()?;
-        let layout = PaymentLayout {
-            address_column: self.columns.address_column.clone(),
-            amount_column: self.columns.amount_column.clone(),
-            asset: self.asset.clone(),
-            mark: self.decimal,
-        };
-        let is_online = lookup != Lookup::Nothing;
-        let assets = if is_online { context.assets() } else { context.file_assets() };
-        let table = Payments::parse(&text::read("table", path)?, context.prefix(), assets, &layout)
+        let total = self.total.as_deref().ok_or_else(|| {
+            Failure::usage(
+                "a payroll needs --total, like --total 11933.60USDM; take it from the approved payroll",
+            )
+        })?;
+        let mut assets =
+            if lookup == Lookup::Nothing { context.file_assets() } else { context.assets() }.to_vec();
+        for Amount { asset, .. } in context.amounts(total)? {
+            if assets.iter().all(|known| known.base != asset.base) {
+                assets.push(asset);
+            }
+        }
+        let layout = self.columns.layout(self.decimal);
+        let table = Payments::parse(&text::read("table", path)?, context.prefix(), &assets, &layout, total)
             .map_err(|problems| Failure::usage(problems.to_string()))?;
+        note_skipped(context, &table.skipped);
         require_room(context, table.rows.len(), max, holder)?;
         let payees: Vec<_> =
             table.rows.iter().map(|row| (format!("line {}", row.line), row.account.as_str())).collect();
         self.gifts.check(context, lookup, Role::Payee, &payees).await?;
-        let payout = |Payment { account, amount, .. }: &Payment| Payout {
-            account: account.clone(),
-            asset: (&amount.asset).into(),
-            amount: amount.value,
-        };
-        let payouts: Vec<_> = table.rows.iter().map(payout).collect();
-        let chain = is_online.then(|| context.chain());
-        Ok(Payroll { table, summary: Summary::of(chain, &payouts).await? })
+        Ok(Payroll { table })
+    }
+}
+
+impl TxArgs {
+    /// What the paying account has paid lately. A draft that needs no node still uses one that answers.
+    pub async fn history(&self, context: &Context) -> Result<History, Failure> {
+        let (payer, signer) = (self.sender(context)?, self.signer(context)?);
+        match context.checked_status().await {
+            Ok(_) => Ok(History::read(context, payer.as_ref(), signer.as_ref()).await?),
+            Err(error) if self.flags.lookup() == Lookup::Nothing => Ok(History::unread(error.to_string())),
+            Err(error) => Err(error.into()),
+        }
     }
 }
 
@@ -115,23 +127,42 @@ impl Payroll {
         Ok(short)
     }
 
-    /// Every payment as it was read, the totals and the new accounts.
-    pub fn preview(&self, context: &Context) -> Output {
-        let Payments { rows, address_column, amount_column, .. } = &self.table;
-        let shown = rows.iter().map(|Payment { line, account, amount }| {
-            [line.to_string(), context.name(account), amount_text(amount.value, &amount.asset)]
+    pub fn payouts(&self) -> Vec<Payout> {
+        let payout = |Payment { account, amount, .. }: &Payment| Payout {
+            account: account.clone(),
+            asset: (&amount.asset).into(),
+            amount: amount.value,
+        };
+        self.table.rows.iter().map(payout).collect()
+    }
+
+    /// Every row as it was read, with a mark on the summary's new accounts, and then `footer`.
+    pub fn preview(&self, context: &Context, summary: &Summary, footer: &str) -> Output {
+        let Payments { rows, address_column, amount_column, other_columns, .. } = &self.table;
+        let one_line = |cell: &String| cell.split_whitespace().collect::<Vec<_>>().join(" ");
+        let shown = rows.iter().map(|Payment { line, account, amount, others }| {
+            let is_new = summary.new_accounts.as_ref().is_some_and(|new| new.contains(account));
+            let mark = if is_new { "new" } else { "" }.into();
+            let cells =
+                [line.to_string(), context.name(account), mark, amount_text(amount.value, &amount.asset)];
+            cells.into_iter().chain(others.iter().map(one_line))
         });
+        let names: Vec<String> = other_columns.iter().map(|column| one_line(&column.name)).collect();
+        let header: Vec<&str> =
+            [">line", "account", "", ">amount"].into_iter().chain(names.iter().map(String::as_str)).collect();
         let text = format!(
             "{}\naddresses from {address_column}, amounts from {amount_column}\n{}",
-            list(&[">line", "account", ">amount"], shown).to_string().trim_end(),
-            self.summary.text(context).trim_end()
+            list(&header, shown).to_string().trim_end(),
+            footer.trim_end()
         );
-        let payment = |Payment { line, account, amount }: &Payment| json!({"line": line, "account": account, "asset": AssetUnchecked::from(&amount.asset), "amount": amount.value});
-        Output::new(json!(self.summary), text)
+        let payment = |Payment { line, account, amount, others }: &Payment| {
+            let asset = AssetUnchecked::from(&amount.asset);
+            json!({"line": line, "account": account, "asset": asset, "amount": amount.value, "others": others})
+        };
+        let [address, amount] = [address_column, amount_column].map(columns::column);
+        let others: Vec<Value> = other_columns.iter().map(columns::column).collect();
+        Output::new(json!(summary), text)
             .with_field("payments", rows.iter().map(payment).collect::<Value>())
-            .with_field(
-                "columns",
-                json!({"address": columns::column(address_column), "amount": columns::column(amount_column)}),
-            )
+            .with_field("columns", json!({"address": address, "amount": amount, "others": others}))
     }
 }

@@ -11,6 +11,7 @@ use tokio::runtime::Runtime;
 
 use crate::bench::{Home, MINTER, TRADER, text};
 use crate::start::Running;
+use crate::statement::node_error;
 use crate::{proxy, stub};
 
 /// What was found, by the name of each check that failed.
@@ -89,5 +90,26 @@ fn kept_rights_are_problems_everywhere_and_test_settings_on_a_main_network() {
     let found = problems(&home);
     assert_eq!(found["guardians"], format!("{TRADER} is a single key, not a multisig"));
     assert!(found["pace"].contains("\"test\""), "{found:?}");
+    chain.stop();
+}
+
+#[test]
+fn a_configuration_that_cannot_be_read_is_a_problem() {
+    let home = Home::deployed();
+    let chain = Running::with(&home, &[]);
+    let is_about_links = |name: &&String| name.starts_with("links of");
+    let node = proxy::start(&chain.rpc, |call, reply| {
+        let data = call["params"]["data"].as_str().unwrap_or_default();
+        let is_config =
+            data.ends_with(&hex::encode(r#"{"config":{}}"#)) && reply["result"]["response"]["code"] == 0;
+        Some(if is_config { node_error(call, "out of order") } else { reply })
+    });
+    home.edit_network(|network| network["apis"]["rpc"] = json!([{"address": node}]));
+    let found = problems(&home);
+    assert!(found["links of treasury"].contains("out of order"), "{found:?}");
+    assert!(
+        found.keys().filter(is_about_links).all(|name| found[name].contains("out of order")),
+        "{found:?}"
+    );
     chain.stop();
 }

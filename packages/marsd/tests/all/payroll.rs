@@ -1,11 +1,13 @@
-//! Payments to several accounts, as far as they need no node. production/payroll.rs has the others.
+//! Payments to several accounts, as far as they need no node. `names` and production/payroll.rs have the others.
+
+mod names;
 
 use std::fs;
 
 use mars_client::AccountId;
 use serde_json::{Value, json};
 
-use crate::bench::{Home, MINTER, TRADER};
+use crate::bench::{Home, MINTER, TRADER, text};
 
 fn home() -> Home {
     let home = Home::with_network();
@@ -36,10 +38,10 @@ fn account(number: u8) -> String {
 }
 
 /// Saves a table, and returns the command that pays it.
-fn payroll(home: &Home, table: impl AsRef<[u8]>) -> String {
+fn payroll(home: &Home, table: impl AsRef<[u8]>, total: &str) -> String {
     let file = home.folder.path().join("payroll.csv");
     fs::write(&file, table).unwrap();
-    format!("tx payroll {} --from minter", file.display())
+    format!("tx payroll {} --total {total} --note June --from minter", file.display())
 }
 
 #[track_caller]
@@ -97,7 +99,7 @@ fn a_payroll_is_one_transaction_however_it_is_saved() {
     );
     let utf16: Vec<u8> = table.encode_utf16().flat_map(u16::to_le_bytes).collect();
     for bytes in [table.into_bytes(), utf16] {
-        let tx = home.result(&offline(&payroll(&home, bytes)));
+        let tx = home.result(&offline(&payroll(&home, bytes, "1241.5USDM,0.5BTC")));
         let paid = [
             format!("{TRADER} 1234500000uusdm"),
             format!("{ada} 7000000uusdm"),
@@ -107,17 +109,42 @@ fn a_payroll_is_one_transaction_however_it_is_saved() {
         assert_eq!(tx["body"]["messages"].as_array().unwrap().len(), 4, "one conversion serves all");
     }
     for workbook in [b"PK\x03\x04\x14\0", b"\xd0\xcf\x11\xe0\xa1\xb1"] {
-        assert_refused(&home, 3, &payroll(&home, workbook), "save a spreadsheet as CSV");
+        assert_refused(&home, 3, &payroll(&home, workbook, "1USDM"), "save a spreadsheet as CSV");
     }
     let long: String = (0..=200).map(|number| format!("{},1 USDM\n", account(number))).collect();
-    assert_refused(&home, 6, &payroll(&home, long), "201 payments, but a transaction holds at most 200");
+    assert_refused(
+        &home,
+        6,
+        &payroll(&home, long, "201USDM"),
+        "201 payments, but a transaction holds at most 200",
+    );
+}
+
+#[test]
+fn a_payroll_needs_a_name_and_a_total_and_its_signers_see_the_total() {
+    let (home, ada) = (home(), account(2));
+    let line = payroll(&home, format!("{TRADER},5,USDM\n{ada},7,USDM\n{ada},2,XMS"), "12USDM,2XMS");
+    assert_refused(&home, 2, &line.replace(" --note June", ""), "needs a name");
+    assert_refused(&home, 2, &line.replace("June", "\t"), "needs a name");
+    assert_refused(&home, 2, &line.replace(" --total 12USDM,2XMS", ""), "needs --total");
+    for line in [line.clone(), format!("{line} --on-behalf-of deployer")] {
+        let drafted = home.exits(0, &offline(&line));
+        assert!(text(&drafted.get_output().stderr).contains("earlier payrolls were not searched"));
+        let shown = home
+            .run(&["tx", "show", "-"])
+            .write_stdin(drafted.get_output().stdout.clone())
+            .assert()
+            .success();
+        let shown = text(&shown.get_output().stdout);
+        assert!(shown.contains("3 payments of 12 USDM and 2 XMS in all"), "{shown}");
+    }
 }
 
 #[test]
 fn a_gift_to_one_payee_leaves_the_others_checked() {
     let home = home();
     let [first, second] = [20, 32].map(|length| AccountId::new("mars", &vec![0; length]).unwrap());
-    let line = payroll(&home, format!("{TRADER},5 USDM\n{first},5 USDM\n{second},5 USDM"));
+    let line = payroll(&home, format!("{TRADER},5 USDM\n{first},5 USDM\n{second},5 USDM"), "15USDM");
     assert_refused(&home, 6, &line, "line 2: what goes to the burn address");
     assert_refused(&home, 6, &line, &format!("add --gift={first}"));
     assert_refused(&home, 6, &format!("{line} --gift {first}"), "line 3: ");
@@ -128,7 +155,7 @@ fn a_gift_to_one_payee_leaves_the_others_checked() {
 fn a_template_refuses_options_that_it_would_ignore() {
     let home = home();
     for (line, cause) in [
-        ("send --asset USDM", "only for the template payroll"),
+        ("send --total 5USDM", "only for the template payroll"),
         ("payroll a.csv --slippage 3", "with --sell-xms"),
         ("payroll", "name the table"),
         ("sell-xms", "name the least"),

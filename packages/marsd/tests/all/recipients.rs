@@ -30,7 +30,7 @@ const LOCAL: [&str; 39] = [
     "tx payments open Shop --payout TO",
     "tx payments pay LINK --refund-to TO",
     "tx payments update 1 --payout TO",
-    "tx payroll list.csv --asset USDM",
+    "tx payroll list.csv --total 10USDM --note June",
     "tx swap buy 1XMS USDC --miner TO",
     "tx swap buy 1XMS USDC --recipient TO",
     "tx swap sell 1USDC XMS --miner TO",
@@ -53,7 +53,7 @@ const LOCAL: [&str; 39] = [
     "tx wasm instantiate 1 {} --label new --admin TO",
     "tx wasm instantiate2 1 {} 01 --label new --admin TO",
     "tx wasm set-contract-admin oracle TO",
-    "tx gov template payroll list.csv --asset USDM",
+    "tx gov template payroll list.csv --total 10USDM",
 ];
 
 /// These need another chain, or check the shop's address in place of an argument.
@@ -180,7 +180,7 @@ fn every_command_refuses_each_lost_address_and_takes_a_wallet_or_a_gift() {
 fn a_draft_with_fixed_gas_asks_a_node_if_it_can() {
     let (mars, chain) = with_a_loan();
     let [(burn, _), (lp_token, _), .., (contract, _)] = lost_addresses(&mars);
-    for line in ["tx token send TO 1USDM", "tx payroll list.csv --asset USDM", AIRDROP] {
+    for line in ["tx token send TO 1USDM", "tx payroll list.csv --total 11USDM --note June", AIRDROP] {
         let line = line.to_string()
             + if line == AIRDROP { "" } else { " --from minter --generate-only --gas 900000" };
         let draft = |to: &str, flags: &str| {

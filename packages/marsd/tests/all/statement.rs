@@ -81,7 +81,7 @@ fn through(chain: &Running, edit: impl Fn(&Value, &mut Value) + Send + 'static) 
     format!("query statement trader --node {node}")
 }
 
-fn node_error(call: &Value, data: &str) -> Value {
+pub fn node_error(call: &Value, data: &str) -> Value {
     json!({"jsonrpc": "2.0", "id": call["id"], "error": {"code": -32603, "message": "Internal error", "data": data}})
 }
 

@@ -40,7 +40,7 @@ mod tests {
     use cosmrs::AccountId;
 
     use super::*;
-    use crate::table::{Layout, Table};
+    use crate::table::{Layout, Table, Unit};
 
     /// Nanoseconds of computing by this thread, whatever else the machine does.
     fn computed() -> u64 {
@@ -60,7 +60,8 @@ mod tests {
         let json = format!("[{}]", table.lines().map(item).collect::<Vec<_>>().join(",\n"));
         let folder = tempfile::tempdir().unwrap();
         let start = computed();
-        let parse = |text| Table::parse(text, "mars", &Layout::default()).unwrap().entries;
+        let parse =
+            |text| Table::parse(text, "mars", &[], &Layout::default(), Unit::Xms, None).unwrap().entries;
         let entries = parse(&table);
         let list = Published::write(folder.path(), "mars1airdrop", "june", &entries).unwrap();
         assert_eq!(list.verify().unwrap(), parse(&json));

@@ -62,7 +62,7 @@ fn respond(node: &Value, request: &Value) -> Value {
             "sync_info": {"latest_block_height": latest.to_string(), "latest_block_time": time(latest), "catching_up": false},
         }),
         "blockchain" => {
-            let meta = |height: u64| json!({"header": {"height": height.to_string(), "time": time(height)}});
+            let meta = |height: u64| json!({"num_txs": "0", "header": {"height": height.to_string(), "time": time(height)}});
             json!({"block_metas": (1..=height("maxHeight")).rev().take(20).map(meta).collect::<Vec<_>>()})
         }
         _ if param("path").ends_with("/Simulate") => json!({"response": simulate(node, param("data"))}),

@@ -8,6 +8,7 @@ use mars_client::proposal::{Action, Proposal};
 use mars_client::protocol::older;
 use mars_client::table::Payment;
 use mars_format::figures::amount_text;
+use mars_inspect::describe::payouts::Summary;
 use mars_types::AssetUnchecked;
 use serde_json::json;
 
@@ -25,10 +26,10 @@ pub async fn template(context: &Context, path: &Path, args: &FundsArgs) -> Outco
         (max, false) => (max, "a proposal"),
     };
     let payroll = args.payroll.read(context, path, Lookup::Balances, room).await?;
-    context.say(payroll.preview(context).text());
+    let summary = Summary::with_new_accounts(context, &payroll.payouts()).await?;
+    context.say(payroll.preview(context, &summary, &summary.text(context)).text());
 
-    let mut description =
-        format!("Explain your proposal here. The DAO makes {}.", payroll.summary.headline(context));
+    let mut description = format!("Explain your proposal here. The DAO makes {}.", summary.headline(context));
     let mut messages = vec![];
     if args.sell_xms {
         let total = payroll.table.totals.iter().find(|total| AssetUnchecked::from(&total.asset) == usdm);

@@ -71,7 +71,7 @@ impl Propose {
         }
         let (hurdles, sender) = (hurdles?, self.tx.sender(context)?);
         let power = hurdles::power(context, sender.as_ref()).await.ok();
-        let payouts = Summary::of(Some(context.chain()), &payouts).await?;
+        let payouts = Summary::with_new_accounts(context, &payouts).await?;
         let facts = format!("{}{}", payouts.text(context), hurdles.text(context, power)?);
         let numbered = (1u64..).zip(&descriptions);
         let of_messages = numbered

@@ -43,7 +43,7 @@ pub async fn template(context: &Context, kind: Kind, about: Option<String>, fund
     match (kind, about) {
         (Kind::Payroll, Some(file)) => payroll::template(context, file.as_ref(), funds).await,
         (Kind::Payroll, None) => Err(Failure::usage(
-            "name the table of addresses and amounts, like: template payroll june.csv --asset USDM",
+            "name the table of addresses and amounts, like: template payroll june.csv --total 30000USDM",
         )),
         (Kind::SellXms, Some(minimum)) => sale::template(context, &minimum, &funds.sale).await,
         (Kind::SellXms, None) => {

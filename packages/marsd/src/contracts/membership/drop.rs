@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 use mars_client::network::names::MEMBERSHIP;
 use mars_client::protocol::drop_list::DropList;
-use mars_client::table::{Layout, Mark, Unit, WHOLE};
+use mars_client::table::{Mark, Unit, WHOLE};
 use mars_format::figures::{count, length};
 use serde_json::json;
 
@@ -42,8 +42,7 @@ impl Drop {
     pub fn run(self, context: &Context) -> Outcome {
         let Self::Build { table, drop, file, each, replace } = self;
         let each = each.map(|each| WHOLE.saturating_mul(each.into()));
-        let layout = Layout { each, unit: Some(Unit::Tokens), mark: Some(Mark::Point), ..Layout::default() };
-        let table = input::table(table, context.prefix(), layout)?;
+        let table = input::table(context, &table, (Unit::Tokens, Some(Mark::Point)), each)?;
         let network = context.network_file()?;
         let chain_id = context.chain_id().unwrap_or(&network.chain_id);
         let list = DropList::new(chain_id, context.contract(MEMBERSHIP)?, drop, &table.entries)?;

@@ -297,6 +297,7 @@ impl Feed {
             flags,
             no_wait: false,
             gifts: Default::default(),
+            max_sequence: None,
         };
         let draft = Draft::of(vec![feed_message(args.sender(context)?.as_ref(), oracle, quotes, time)?]);
         submit(context, &args, draft).await

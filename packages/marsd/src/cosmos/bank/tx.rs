@@ -123,7 +123,10 @@ impl MultiSend {
                 |it: &Amount| Payout { account: to.clone(), asset: (&it.asset).into(), amount: it.value };
             payouts.extend(amounts.iter().map(payout));
         }
-        let summary = Summary::of((lookup != Lookup::Nothing).then_some(context.chain()), &payouts).await?;
+        let summary = match lookup {
+            Lookup::Nothing => Summary::of(&payouts),
+            _ => Summary::with_new_accounts(context, &payouts).await?,
+        };
         let shown =
             move |context: &Context| Some(Output::new(json!(summary), summary.text(context).trim_end()));
         let expected = shown(context);

@@ -62,7 +62,7 @@ fn the_dao_pays(mars: &Protocol) {
         payees.push(address);
     }
     fs::write(mars.path("june.csv"), table + ",Total,,\"$30,450.00\"\r\n").unwrap();
-    let template = "tx gov template payroll june.csv --asset USDM";
+    let template = "tx gov template payroll june.csv --total 30450USDM";
     assert!(mars.text(template).contains("pays 30,450 USDM, but governance has 0 USDM; --sell-xms"));
     fs::write(mars.path("june.toml"), mars.run(&format!("{template} --sell-xms")).as_str().unwrap()).unwrap();
 
@@ -100,15 +100,18 @@ fn the_dao_pays(mars: &Protocol) {
         [(32, " --sell-xms", "with a sale holds at most 31"), (33, "", "holds at most 32")]
     {
         write_strangers(mars, count, "1USDM");
-        assert!(fails(mars, 6, &format!("tx gov template payroll list.csv{sale}")).contains(limit));
+        assert!(
+            fails(mars, 6, &format!("tx gov template payroll list.csv --total {count}USDM{sale}"))
+                .contains(limit)
+        );
     }
     assert!(fails(mars, 6, "tx gov template sell-xms 200000USDM").contains("--max-loss"));
 }
 
 fn a_key_pays_all_or_nobody(mars: &Protocol) {
-    let pay = "tx payroll list.csv --from trader";
+    let pay = "tx payroll list.csv --from trader --note June --total 10USDM";
     write_strangers(mars, 2, "20000USDM");
-    assert!(fails(mars, 6, pay).contains("the list pays 40,000 USDM, but"));
+    assert!(fails(mars, 6, &pay.replace("10USDM", "40000USDM")).contains("the list pays 40,000 USDM, but"));
 
     // The bank refuses to pay the chain's modules.
     let module = AccountId::new("mars", &mars_codec::address::module("fee_collector")).unwrap();
@@ -126,11 +129,12 @@ fn a_key_pays_all_or_nobody(mars: &Protocol) {
         drop(network["mars"]["contracts"].as_object_mut().unwrap().remove("airdrop"))
     });
     fs::write(mars.path("list.csv"), format!("{},5USDM\n{contract},5USDM", stranger(1))).unwrap();
-    for line in [pay, "tx gov template payroll list.csv"] {
+    for line in [pay, "tx gov template payroll list.csv --total 10USDM"] {
         assert!(fails(mars, 6, line).contains(&format!("line 2: what goes to {contract} may be lost")));
     }
+    // The failed transaction has not used up the name.
     let paid = mars.run(&format!("{pay} --gift {contract}"));
-    assert_eq!(paid["receipt"]["new_accounts"], json!([stranger(1)]));
+    assert_eq!(paid["receipt"]["new_accounts"], json!([stranger(1), contract]));
     let coins = |account: &str| mars.run(&format!("query bank balances {account}"))["balances"].clone();
     assert_eq!(coins(&stranger(1)), json!([{"denom": "uusdm", "amount": "5000000"}]));
     assert_eq!((coins(&contract), usdm(mars, &contract)), (json!([]), 5 * WHOLE), "a contract gets tokens");
@@ -138,7 +142,7 @@ fn a_key_pays_all_or_nobody(mars: &Protocol) {
     // The longest list fits, even as tokens, which cost most.
     write_strangers(mars, 200, "1USDM");
     mars.home.edit_network(|network| network["mars"]["convert"] = false.into());
-    let paid = mars.run(pay);
+    let paid = mars.run("tx payroll list.csv --from trader --note July --total 200USDM");
     assert!(units(&paid["gas_wanted"]) < 50_000_000, "{}", paid["gas_wanted"]);
     assert_eq!(usdm(mars, &stranger(200)), WHOLE);
     fs::write(file, listed).unwrap();

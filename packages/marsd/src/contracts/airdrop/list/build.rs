@@ -10,7 +10,7 @@ use mars_client::network::names::AIRDROP;
 use mars_client::proposal::{Action, Proposal};
 use mars_client::protocol::airdrop::{Published, Summary};
 use mars_client::recipient::Role;
-use mars_client::table::Layout;
+use mars_client::table::Unit;
 use mars_format::figures::count;
 use mars_types::airdrop::MAX_LABEL;
 use serde_json::json;
@@ -31,8 +31,7 @@ impl Build {
         let folder = folder.map_or_else(|| folder_of(&label), Ok)?;
         let each =
             each.map(|each| of_token(context, &each, "xms")).transpose()?.map(|each| each.value.u128());
-        let table =
-            input::table(table, context.prefix(), Layout { each, unit, mark: decimal, ..Layout::default() })?;
+        let table = input::table(context, &table, (unit.unwrap_or(Unit::Xms), decimal), each)?;
         if gift.as_ref().is_none_or(|named| !named.is_empty()) {
             let holders =
                 Vec::from_iter(table.entries.iter().map(|it| ("the list".into(), it.account.as_str())));

@@ -32,7 +32,7 @@ pub struct Build {
     pub folder: Option<PathBuf>,
     #[command(flatten)]
     pub table: TableArgs,
-    /// Unit of the amounts [default: XMS, unless the table specifies another]
+    /// Unit of the amounts [default: XMS]
     #[arg(long, value_name = "XMS|uxms")]
     pub unit: Option<Unit>,
     /// Decimal separator of the amounts [default: detected from the table]
