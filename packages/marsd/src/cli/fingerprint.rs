@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use clap::parser::ValueSource;
 use clap::{ArgMatches, FromArgMatches, Id};
 use mars_client::AccountId;
 use mars_client::io::{source, text};
@@ -10,6 +11,7 @@ use mars_client::network::amount::{Amount, find_asset};
 use mars_client::tx::hash;
 use serde_json::json;
 
+use super::tx::Tx;
 use crate::context::Context;
 use crate::submit::flags::TxArgs;
 
@@ -37,15 +39,34 @@ const INCIDENTAL: [&str; 17] = [
 /// These must act whenever they are run, and do no harm twice.
 const URGENT: [&str; 5] = ["pause", "unpause", "confirm-pause", "pause-all", "unpause-all"];
 
+/// How the names of commands begin that set something, which a later transaction can set back.
+const SETTERS: [&str; 10] = [
+    "set-",
+    "update",
+    "delegate",
+    "vote",
+    "grant",
+    "revoke",
+    "approve",
+    "increase-",
+    "decrease-",
+    "transfer-ownership",
+];
+
+/// The arguments of `bank send` and `bank multi-send`, whose first may be the sender.
+const BANK_ARGUMENTS: [&str; 4] = ["to", "amount", "last", "account"];
+
 /// A command that signs one transaction, and keeps a record of it.
 pub struct Invocation<'a> {
     pub tx: TxArgs,
     names: Vec<&'a str>,
     arguments: &'a ArgMatches,
+    /// Stands for [`BANK_ARGUMENTS`].
+    after_sender: Option<Vec<&'a str>>,
 }
 
 impl<'a> Invocation<'a> {
-    pub fn of(mut arguments: &'a ArgMatches) -> Option<Self> {
+    pub fn of(context: &Context, command: &'a Tx, mut arguments: &'a ArgMatches) -> Option<Self> {
         let mut names = Vec::new();
         while let Some((name, inner)) = arguments.subcommand() {
             names.push(name);
@@ -56,9 +77,16 @@ impl<'a> Invocation<'a> {
         if !has_tx_args || names.iter().any(|name| URGENT.contains(name)) {
             return None;
         }
-        let tx = TxArgs::from_arg_matches(arguments).ok()?;
+        let (tx, after_sender) = match command {
+            Tx::Bank(bank) => bank.parts(context).map(|(tx, rest)| (tx, Some(rest))).ok()?,
+            _ => (TxArgs::from_arg_matches(arguments).ok()?, None),
+        };
         let signs = !(tx.flags.dry_run || tx.flags.generate_only || tx.impersonate);
-        signs.then_some(Self { tx, names, arguments })
+        signs.then_some(Self { tx, names, arguments, after_sender })
+    }
+
+    pub fn is_setter(&self) -> bool {
+        self.names.last().is_some_and(|name| SETTERS.iter().any(|start| name.starts_with(start)))
     }
 
     /// A hash of the account, the command, its arguments and the content of the files that they name.
@@ -67,7 +95,12 @@ impl<'a> Invocation<'a> {
         let ids = self.arguments.ids().map(Id::as_str).filter(counts);
         let mut arguments: BTreeMap<_, _> = ids.map(|id| (id, self.values(context, id))).collect();
         // A switch that a later release adds must not hide the records of this one.
-        arguments.retain(|_, values| *values != ["false"]);
+        let is_default = |id| self.arguments.value_source(id) == Some(ValueSource::DefaultValue);
+        arguments.retain(|id, values| !(is_default(id) && *values == ["false"]));
+        if let Some(words) = &self.after_sender {
+            arguments.retain(|id, _| !BANK_ARGUMENTS.contains(id));
+            arguments.insert("to", words.iter().map(|word| meaning(context, word)).collect());
+        }
         hash(json!([account, self.names, arguments]).to_string().as_bytes())
     }
 
@@ -80,22 +113,20 @@ impl<'a> Invocation<'a> {
             return paths.map(|path| content(path)).collect();
         }
         let texts = self.arguments.get_raw(id).into_iter().flatten().map(|text| text.to_string_lossy());
-        let meant = |text: &str| meaning(context, text).filter(|_| id != "note");
-        texts.map(|text| meant(text.trim()).unwrap_or_else(|| text.trim().into())).collect()
+        texts.map(|text| if id == "note" { text.trim().into() } else { meaning(context, &text) }).collect()
     }
 }
 
 /// One spelling of an amount, an asset or an account, so that `1.0USDM` is `1USDM`, and a key is its address.
-fn meaning(context: &Context, text: &str) -> Option<String> {
+fn meaning(context: &Context, text: &str) -> String {
+    let text = text.trim();
     let assets = context.network_file().map_or(&[][..], |network| &network.assets);
     if let Ok(amounts) = Amount::parse_list(text, assets) {
-        return Some(
-            amounts.iter().map(|amount| format!("{} {},", amount.value, amount.asset.base)).collect(),
-        );
+        return amounts.iter().map(|amount| format!("{} {},", amount.value, amount.asset.base)).collect();
     }
     match find_asset(text, assets) {
-        Ok(asset) => Some(asset.cw20_address().unwrap_or(&asset.base).into()),
-        Err(_) => context.address(text).ok(),
+        Ok(asset) => asset.cw20_address().unwrap_or(&asset.base).into(),
+        Err(_) => context.address(text).unwrap_or_else(|_| text.into()),
     }
 }
 
@@ -114,7 +145,7 @@ mod tests {
     use clap::{Command, CommandFactory};
 
     use super::*;
-    use crate::cli::Cli;
+    use crate::cli::{self, Cli};
 
     fn leaves(command: &Command, path: String) -> Vec<(String, &Command)> {
         let inner = command.get_subcommands().flat_map(|it| leaves(it, format!("{path} {}", it.get_name())));
@@ -124,7 +155,7 @@ mod tests {
     #[test]
     fn every_command_that_signs_has_a_fingerprint_of_its_files() {
         let tree = Cli::command();
-        let mut without = Vec::new();
+        let (mut without, mut names_its_sender) = (Vec::new(), Vec::new());
         for (path, command) in leaves(tree.find_subcommand("tx").unwrap(), "tx".into()) {
             let has = |id: &str| command.get_arguments().any(|argument| argument.get_id() == id);
             if !has("impersonate") {
@@ -132,19 +163,25 @@ mod tests {
                 continue;
             }
             for argument in command.get_arguments() {
+                if argument.get_id() == "from" && !argument.is_required_set() {
+                    names_its_sender.push(path.clone());
+                }
                 let name = argument.get_value_names().map(|names| names.join(" ")).unwrap_or_default();
                 let is_path = argument.get_value_parser().type_id() == TypeId::of::<PathBuf>();
                 assert!(is_path || !["FILE", "TABLE", "FOLDER"].contains(&&*name), "{path}: {name}");
             }
         }
         assert_eq!(without, ["tx oracle feed"]);
+        assert_eq!(names_its_sender, ["tx bank send", "tx bank multi-send"]);
     }
 
     fn fingerprint(line: &str) -> Option<String> {
         let matches =
             Cli::command().try_get_matches_from(format!("marsd tx {line} --from a").split(' ')).unwrap();
         let account = AccountId::new("mars", &[1; 20]).unwrap();
-        Invocation::of(&matches).map(|invocation| invocation.fingerprint(&Context::for_tests(), &account))
+        let cli::Command::Tx(tx) = Cli::from_arg_matches(&matches).unwrap().command else { unreachable!() };
+        let context = Context::for_tests();
+        Invocation::of(&context, &tx, &matches).map(|invocation| invocation.fingerprint(&context, &account))
     }
 
     #[test]
@@ -159,6 +196,12 @@ mod tests {
         for other in ["6USDM XMS", "5USDM USDC", "5USDM XMS --note a", "5USDM XMS --on-behalf-of b"] {
             assert_ne!(fingerprint(&format!("trade {other}")).unwrap(), first, "{other}");
         }
+    }
+
+    #[test]
+    fn an_explicit_false_counts() {
+        let update = "treasury update-asset USDC --cap 5";
+        assert_ne!(fingerprint(update), fingerprint(&format!("{update} --listed false")));
     }
 
     #[test]

@@ -64,7 +64,7 @@ Exit codes:
     7  included in a block, but failed: the fee was charged, nothing else happened
     8  not included in a block in time: it may still be; run the same command again
     9  you declined
-   10  a check or marsd doctor found problems
+   10  a check found problems, or the command skipped a part of its job or stopped because of an earlier run
   130  interrupted
 
 Results go to standard output, everything else to standard error. With --output json an error is one JSON object
@@ -188,11 +188,12 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
 /// Runs a command that sends a transaction, unless an earlier run has already sent it.
 async fn once(tx: tx::Tx, matches: &ArgMatches, context: &Context) -> Outcome {
     // Without its key, the command fails by itself.
-    if let Some(invocation) = Invocation::of(matches)
+    if let Some(invocation) = Invocation::of(context, &tx, matches)
         && let Ok(account) = invocation.tx.signer(context)
     {
-        let fingerprint = invocation.fingerprint(context, &account);
-        if let Some(shown) = Box::pin(retry::take_up(context, &invocation.tx, fingerprint)).await? {
+        let (fingerprint, is_setter) = (invocation.fingerprint(context, &account), invocation.is_setter());
+        if let Some(shown) = Box::pin(retry::take_up(context, &invocation.tx, fingerprint, is_setter)).await?
+        {
             return Ok(shown);
         }
     }

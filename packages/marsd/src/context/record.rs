@@ -3,7 +3,8 @@
 //! Each run that signs has a file in `HOME/unsettled`, whose name begins with the command's fingerprint. The process
 //! locks it, and deletes it once it has reported the outcome. So an unlocked file was left by a run that ended
 //! without knowing, and the next run of that command takes it over. Equal commands that run at the same time have a
-//! file each.
+//! file each. The run that creates a file holds a shared lock, and a retry an exclusive one, so others can tell which
+//! of the two is running.
 //!
 //! A file only grows, by one [`Line`] of JSON at a time. A line that was cut short is ignored.
 
@@ -35,7 +36,7 @@ enum Line {
 /// What a run has left.
 #[derive(Clone)]
 pub struct Entry {
-    pub path: PathBuf,
+    path: PathBuf,
     pub sent: Sent,
     ran: u64,
 }
@@ -57,18 +58,28 @@ impl Entry {
         now().abs_diff(self.ran) <= RETRY_WINDOW.as_secs()
     }
 
-    /// None if a running process has the file, or has just deleted it.
-    fn lock(&self) -> io::Result<Option<File>> {
-        let file = match File::options().append(true).open(&self.path) {
-            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+    fn lock(&self) -> io::Result<Claim<File>> {
+        let file = match File::options().read(true).append(true).open(&self.path) {
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Claim::Unrelated),
             file => file?,
         };
         match file.try_lock() {
-            Ok(()) => Ok((file.metadata()?.nlink() > 0).then_some(file)),
-            Err(TryLockError::WouldBlock) => Ok(None),
+            Ok(()) if file.metadata()?.nlink() > 0 => Ok(Claim::Taken(file)),
+            Ok(()) => Ok(Claim::Unrelated),
+            Err(TryLockError::WouldBlock) if file.try_lock_shared().is_ok() => Ok(Claim::Unrelated),
+            Err(TryLockError::WouldBlock) => Ok(Claim::BeingRetried),
             Err(TryLockError::Error(error)) => Err(error),
         }
     }
+}
+
+/// The result of an attempt to take over a file.
+pub enum Claim<T> {
+    Taken(T),
+    /// The run that signed it is still running, or has just reported its outcome.
+    Unrelated,
+    /// Another run has taken it over.
+    BeingRetried,
 }
 
 pub struct Record {
@@ -130,17 +141,21 @@ impl Record {
         Ok(entries)
     }
 
-    /// Takes over a file, unless its process is still running. Returns what that process wrote last.
-    pub fn take_over(&self, entry: &Entry) -> Result<Option<Entry>, Failure> {
-        let Some(file) = entry.lock().map_err(unreadable(&entry.path))? else { return Ok(None) };
-        let entry = Entry::read(entry.path.clone()).map_err(unreadable(&entry.path))?;
+    /// Takes over a file, unless a process holds it. Returns what that process wrote last.
+    pub fn take_over(&self, entry: &Entry) -> Result<Claim<Entry>, Failure> {
+        let file = match entry.lock().map_err(unreadable(&entry.path))? {
+            Claim::Taken(file) => file,
+            Claim::Unrelated => return Ok(Claim::Unrelated),
+            Claim::BeingRetried => return Ok(Claim::BeingRetried),
+        };
+        let latest = Entry::read(entry.path.clone()).map_err(unreadable(&entry.path))?;
+        let entry = latest.unwrap_or_else(|| entry.clone());
         let mut state = self.state();
-        state.own = entry.as_ref().map(|entry| (entry.path.clone(), file));
-        state.sent = entry.as_ref().map(|entry| entry.sent.clone());
+        (state.own, state.sent) = (Some((entry.path.clone(), file)), Some(entry.sent.clone()));
         // Otherwise next month's run, once it has met a node that is down, would pass for a retry.
-        state.is_current = entry.as_ref().is_some_and(Entry::ran_recently);
+        state.is_current = entry.ran_recently();
         state.touch();
-        Ok(entry)
+        Ok(Claim::Taken(entry))
     }
 
     /// Stores a transaction before it is sent. Does nothing for a command that keeps no record.
@@ -160,7 +175,7 @@ impl Record {
     fn create(&self, fingerprint: &str) -> io::Result<(PathBuf, File)> {
         atomic_file::private_folder(&self.folder)?;
         let named = tempfile::Builder::new().prefix(&format!("{fingerprint}-")).tempfile_in(&self.folder)?;
-        named.as_file().lock()?;
+        named.as_file().lock_shared()?;
         atomic_file::sync(&self.folder)?;
         let (file, path) = named.keep()?;
         Ok((path, file))
@@ -182,18 +197,16 @@ impl Record {
         self.state().answered = entries;
     }
 
-    /// Deletes this run's file now, because its transaction did nothing.
-    pub fn discard(&self) -> io::Result<()> {
-        let mut state = self.state();
-        state.sent = None;
-        state.own.take().map_or(Ok(()), |(path, _lock)| fs::remove_file(path))
+    /// The transaction did nothing. The file stays locked for the one that this run signs instead.
+    pub fn discard(&self) {
+        self.state().sent = None;
     }
 
     /// Ends the run. A record outlives it unless its outcome was known and `is_reported`.
     pub fn close(&self, is_reported: bool) -> io::Result<()> {
         let mut state = self.state();
         for entry in std::mem::take(&mut state.answered).iter().filter(|_| is_reported) {
-            if let Some(_lock) = entry.lock()? {
+            if let Claim::Taken(_lock) = entry.lock()? {
                 fs::remove_file(&entry.path)?;
             }
         }
@@ -201,8 +214,7 @@ impl Record {
             state.touch();
             return Ok(());
         }
-        drop(state);
-        self.discard()
+        state.own.take().map_or(Ok(()), |(path, _lock)| fs::remove_file(path))
     }
 
     pub fn folder(&self) -> &Path {

@@ -34,7 +34,11 @@ impl Transaction {
         let found = included_version(context.chain(), &versions, last_block).await?;
         let tx = found.map_err(|missing| self.not_found(&missing, last_block))?;
         // Unrelated hashes may have been given, whose outcome this does not show.
-        context.record.answer(context.record.of_transaction(&replacements::versions(context, &tx.txhash)?)?);
+        let answered = context.record.of_transaction(&replacements::versions(context, &tx.txhash)?)?;
+        if !answered.is_empty() {
+            context.note("now that its outcome is known, the command that sent it will send a new one if it runs again");
+        }
+        context.record.answer(answered);
         let (messages, note) = contents(&tx.tx);
         // The index outlives the blocks that a node has pruned.
         let time = context.chain().time_of(tx.height).await.ok();
@@ -61,20 +65,16 @@ impl Transaction {
 
     /// Says only what was read: an index can have holes, and a node can lag or be pruned.
     fn not_found(&self, Missing { read, latest }: &Missing, last_block: Option<u64>) -> Error {
-        let (txhash, blocks) =
-            (self.hashes.join(" or "), format!("blocks {} to {}", read.start(), read.end()));
+        let (txhash, blocks) = (self.hashes.join(" "), format!("blocks {} to {}", read.start(), read.end()));
         let advice = match last_block {
             Some(last) if last > *latest && self.last_block.is_some() => {
-                return Error::Unconfirmed {
-                    txhash: self.hashes.last().cloned().unwrap_or_default(),
-                    reason: format!("it is not in {blocks}"),
-                    last_block,
-                };
+                return Error::Unconfirmed { txhash, reason: format!("it is not in {blocks}"), last_block };
             }
+            Some(last) if last > *latest => format!("; it can still be included until block {last}"),
             None if *read.start() > 1 => {
-                "; an index can have holes, so add --last-block before you pay again"
+                "; an index can have holes, so add --last-block before you pay again".into()
             }
-            _ => "",
+            _ => String::new(),
         };
         Error::NotFound(format!(
             "transaction {txhash} is not in {blocks}, nor in the node's index up to block {latest}{advice}"

@@ -255,6 +255,12 @@ impl Failure {
             }
             Error::Recipient(risk) => return Some(recipient_hint(risk)),
             Error::Protocol { .. } => "marsd doctor checks the node in detail",
+            Error::Unconfirmed { txhash, last_block: Some(last), .. } => {
+                return Some(format!(
+                    "marsd query tx {txhash} --last-block {last} shows whether it was included; \
+                     sending it again could execute it twice"
+                ));
+            }
             Error::TimedOut { txhash, .. } | Error::Unconfirmed { txhash, .. } => {
                 return Some(format!(
                     "marsd query tx {txhash} shows whether it was included; sending it again could execute it twice"

@@ -7,6 +7,8 @@
 //! | has succeeded otherwise, or cannot be traced | stops, because only the user knows whether to pay again |
 //! | has failed, or can never be included | goes on, and signs a new one |
 
+use std::fmt::Display;
+
 use mars_client::chain::{Included, Standing};
 use mars_client::network::GasPrice;
 use mars_client::tx::{Bidding, FeeChoice, Replacement, Sent, Signer, Tip, TxOptions, offered_fee};
@@ -16,24 +18,34 @@ use mars_devnet::controls::DevClient;
 use super::flags::{TxArgs, TxFlags};
 use super::replacements;
 use crate::context::Context;
-use crate::context::record::Entry;
+use crate::context::record::{Claim, Entry};
 use crate::failure::Failure;
 use crate::output::Output;
 use crate::receipt::tx::{accepted, report_sent, with_receipt};
 
-/// The command's result, or none if it is still to be done.
+/// The command's result, or none if it is still to be done. The success of a setter counts only while it is the
+/// account's latest transaction, because a later one may have undone it.
 pub async fn take_up(
     context: &Context,
     args: &TxArgs,
     fingerprint: String,
+    is_setter: bool,
 ) -> Result<Option<Output>, Failure> {
     let Some(entry) = take_over(context, fingerprint).await? else { return Ok(None) };
     let (sent, txhash) = (&entry.sent, entry.sent.txhash());
-    let stop = |message| {
+    let stop = |txhash, message| {
         context.record.settle();
-        Err(Failure::Earlier { txhash: txhash.clone(), message })
+        Err(Failure::Earlier { txhash, message })
     };
     let void = match standing(context, sent).await? {
+        Standing::Included(Included { code: 0, txhash, .. })
+            if is_setter && context.chain().has_sent_since(sent).await.map_err(unknown(sent))? =>
+        {
+            let message = format!(
+                "an earlier run's transaction {txhash} has succeeded, but a later one may have undone it"
+            );
+            return stop(txhash, message);
+        }
         Standing::Included(tx) if tx.code == 0 && entry.ran_recently() => {
             context.record.settle();
             context.note(format!(
@@ -44,15 +56,20 @@ pub async fn take_up(
             return Ok(Some(earlier(with_receipt(context, &tx, None))));
         }
         Standing::Included(Included { code: 0, txhash, height, .. }) => {
-            return stop(format!(
+            let message = format!(
                 "a run of this command over an hour ago never learned that its transaction {txhash} has succeeded, \
                  in block {height}"
-            ));
+            );
+            return stop(txhash, message);
+        }
+        Standing::Lookalike(other) => {
+            let message = format!("an earlier run sent {txhash}, and {other} has done the same in its place");
+            return stop(other, message);
         }
         Standing::Untraceable(why) => {
-            return stop(format!(
-                "an earlier run of this command sent {txhash}, and may have succeeded: {why}"
-            ));
+            let message =
+                format!("an earlier run of this command sent {txhash}, and may have succeeded: {why}");
+            return stop(txhash, message);
         }
         Standing::Included(tx) => format!("it failed in block {}", tx.height),
         Standing::Void(why) => why,
@@ -66,15 +83,13 @@ pub async fn take_up(
                 Error::NotIncluded { reason, .. } => reason,
                 error => return Err(error.into()),
             },
+            Err(Failure::Cancelled) => return Err(unknown(sent)("you did not send it again")),
             Err(failure) => return Err(failure),
         },
     };
     context
         .note(format!("an earlier run's transaction {txhash} did nothing, so this run starts anew: {void}"));
-    context
-        .record
-        .discard()
-        .map_err(|error| Failure::config(format!("{}: {error}", entry.path.display())))?;
+    context.record.discard();
     Ok(None)
 }
 
@@ -95,22 +110,27 @@ fn earlier(shown: Output) -> Output {
 }
 
 async fn take_over(context: &Context, fingerprint: String) -> Result<Option<Entry>, Failure> {
+    let mut retried = None;
     for entry in context.record.begin(fingerprint)? {
         let chain_id = match context.chain_id() {
             Some(chain_id) => chain_id.into(),
             None => context.chain().status().await.map_err(unknown(&entry.sent))?.chain_id,
         };
-        if entry.sent.chain_id == chain_id
-            && let Some(entry) = context.record.take_over(&entry)?
-        {
-            return Ok(Some(entry));
+        if entry.sent.chain_id != chain_id {
+            continue;
+        }
+        match context.record.take_over(&entry)? {
+            Claim::Taken(entry) => return Ok(Some(entry)),
+            Claim::BeingRetried => retried = Some(entry.sent),
+            Claim::Unrelated => {}
         }
     }
-    Ok(None)
+    retried
+        .map_or(Ok(None), |sent| Err(unknown(&sent)("another run is retrying it, so this one sent nothing")))
 }
 
 /// Until a node has answered, the outcome stays unknown. Any other exit code would invite a payment from elsewhere.
-fn unknown(sent: &Sent) -> impl Fn(Error) -> Failure {
+fn unknown<E: Display>(sent: &Sent) -> impl Fn(E) -> Failure {
     move |error| {
         let reason = format!("an earlier run of this command sent it, and now: {error}");
         Error::Unconfirmed { txhash: sent.txhash(), reason, last_block: sent.last_block() }.into()

@@ -170,6 +170,48 @@ fn a_retry_is_recognized_however_it_is_spelled() {
 }
 
 #[test]
+fn a_sender_among_the_arguments_is_the_one_of_the_record() {
+    let chain = Chain::start();
+    let txhash = chain.time_out(&format!("tx bank send minter {} 1USDC", payee(1)));
+    let several = format!("tx bank multi-send minter {} {} 1USDC --timeout 1s", payee(2), payee(3));
+    chain.home.run(&words(&several)).env("MARSD_FROM", "trader").assert().code(8);
+    chain.resume();
+    assert_eq!(chain.run(&pay(1))["txhash"], txhash);
+    chain.run(&several);
+    assert_eq!([1, 2, 3].map(|payee| chain.paid(payee)), [1, 1, 1]);
+}
+
+#[test]
+fn a_second_retry_beside_the_first_sends_nothing() {
+    let chain = Chain::start();
+    let txhash = chain.time_out(&pay(1));
+    chain.resume();
+    let (asked, is_waiting) = mpsc::channel();
+    let silent = proxy::start(&chain.node.rpc, move |_, _| asked.send(()).ok().and(None));
+    let mut first = chain.spawn(&format!("{} --node {silent}", pay(1)));
+    is_waiting.recv_timeout(HANG).unwrap();
+    assert_has(&chain.error(8, &pay(1))["message"], "another run is retrying it");
+    first.kill().unwrap();
+    first.wait().unwrap();
+    assert_eq!((&chain.run(&pay(1))["txhash"], chain.paid(1)), (&json!(txhash), 1));
+}
+
+#[test]
+fn a_setting_that_may_have_been_undone_is_not_reported_as_made() {
+    let home = Home::deployed();
+    let chain = Chain { node: Running::with(&home, &[]), home };
+    let allow = "tx token increase-allowance trader 5XMS --from minter";
+    chain.time_out(allow);
+    chain.resume();
+    assert_eq!(chain.run(allow)["earlier_run"], true);
+
+    chain.time_out(allow);
+    chain.resume();
+    chain.run("tx token decrease-allowance trader 10XMS --from minter");
+    assert_has(&chain.error(10, allow)["message"], "may have undone it");
+}
+
+#[test]
 fn a_file_counts_by_its_content_even_on_standard_input() {
     let chain = Chain::start();
     let (sheet, rows) =

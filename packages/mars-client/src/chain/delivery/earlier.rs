@@ -18,6 +18,8 @@ pub enum Standing {
     Open,
     /// It was not included, and never can be, for this reason.
     Void(String),
+    /// This other transaction has succeeded with the same sequence, messages and memo.
+    Lookalike(String),
     /// Its sequence is used, and for this reason the nodes cannot tell whether its messages were executed.
     Untraceable(String),
 }
@@ -40,12 +42,15 @@ impl Chain {
             }
             Ok(None) => Ok(Standing::Open),
             Err(Error::NotIncluded { reason, .. }) => Ok(Standing::Void(reason)),
-            Err(Error::Lookalike { other, .. }) => {
-                Ok(Standing::Untraceable(format!("{other} has done the same in its place")))
-            }
+            Err(Error::Lookalike { other, .. }) => Ok(Standing::Lookalike(other)),
             Err(error) if has_lost_result(&error) => Ok(Standing::Untraceable(error.to_string())),
             Err(error) => Err(error),
         }
+    }
+
+    /// Whether a later transaction of the same account is in a block.
+    pub async fn has_sent_since(&self, sent: &Sent) -> Result<bool> {
+        Ok(self.account(&sent.sender).await?.sequence > Validity::of(sent)?.sequence.saturating_add(1))
     }
 
     /// Broadcasts an [open](Standing::Open) transaction again. [`Chain::wait`] then follows all its versions.

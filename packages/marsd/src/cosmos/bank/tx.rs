@@ -68,6 +68,17 @@ fn optional_with(from: Arg, other: &'static str) -> Arg {
 }
 
 impl Bank {
+    /// The sender, who may be the first argument, and the arguments after it.
+    pub fn parts(&self, context: &Context) -> Result<(TxArgs, Vec<&str>), Failure> {
+        match self {
+            Self::Send(send) => send.parts(context).map(|(tx, rest)| (tx, rest.into())),
+            Self::MultiSend(MultiSend { account, tx, .. }) => {
+                let mut words = account.iter().map(String::as_str);
+                Ok((signed_by(context, tx, words.next().unwrap_or_default())?, words.collect()))
+            }
+        }
+    }
+
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Send(send) => send.run(context).await,
@@ -77,17 +88,20 @@ impl Bank {
 }
 
 impl Send {
-    async fn run(self, context: &Context) -> Outcome {
-        let (tx, to, amounts) = match self.last {
-            Some(amounts) => (signed_by(context, self.tx, &self.to)?, self.amount, amounts),
-            None => (self.tx, self.to, self.amount),
-        };
-        let draft = async |amounts: &str| {
-            let (from, to) = (tx.sender(context)?, context.address(&to)?);
+    fn parts(&self, context: &Context) -> Result<(TxArgs, [&str; 2]), Failure> {
+        Ok(match &self.last {
+            Some(amounts) => (signed_by(context, &self.tx, &self.to)?, [&self.amount, amounts]),
+            None => (self.tx.clone(), [&self.to, &self.amount]),
+        })
+    }
 
+    async fn run(self, context: &Context) -> Outcome {
+        let (tx, [to, amounts]) = self.parts(context)?;
+        let draft = async |amounts: &str| {
+            let (from, to) = (tx.sender(context)?, context.address(to)?);
             Ok(Draft::of(sends(context, from.as_ref(), &to, &context.amounts(amounts)?)?))
         };
-        submit_spending(context, &tx.clone().accepting(self.gift), &amounts, draft).await
+        submit_spending(context, &tx.clone().accepting(self.gift), amounts, draft).await
     }
 }
 
@@ -99,7 +113,7 @@ impl MultiSend {
             _ => return Err(Failure::usage("expected the sender, two or more recipients and an amount")),
         };
         require_room(context, recipients.len(), MAX_PAYMENTS, "a transaction")?;
-        let tx = signed_by(context, self.tx, sender)?;
+        let tx = signed_by(context, &self.tx, sender)?;
         let (from, lookup, mut amounts) = (tx.sender(context)?, tx.flags.lookup(), context.amounts(amounts)?);
         for amount in amounts.iter_mut().filter(|_| self.split) {
             let share = amount.value.checked_div(length(recipients.len()).into()).unwrap_or_default();
@@ -142,7 +156,7 @@ impl MultiSend {
 
 /// An argument names the sender. That replaces `MARSD_FROM`, but must agree with `--from`: someone who gives both
 /// may take the argument for a recipient.
-fn signed_by(context: &Context, tx: TxArgs, sender: &str) -> Result<TxArgs, Failure> {
+fn signed_by(context: &Context, tx: &TxArgs, sender: &str) -> Result<TxArgs, Failure> {
     let is_flag = std::env::args_os().any(|it| it.as_encoded_bytes().starts_with(b"--from"));
     if is_flag && context.address(&tx.from)? != context.address(sender)? {
         return Err(Failure::usage(format!(
@@ -150,7 +164,7 @@ fn signed_by(context: &Context, tx: TxArgs, sender: &str) -> Result<TxArgs, Fail
             tx.from
         )));
     }
-    Ok(TxArgs { from: sender.into(), ..tx })
+    Ok(TxArgs { from: sender.into(), ..tx.clone() })
 }
 
 fn sends(context: &Context, from: &str, to: &str, amounts: &[Amount]) -> Result<Vec<Any>, Failure> {
