@@ -409,7 +409,7 @@ fn a_record_has_the_stored_format() {
     let file = fs::read_dir(chain.home.folder.path().join("unsettled")).unwrap().next().unwrap().unwrap();
     assert_eq!(
         &file.file_name().to_str().unwrap()[..64],
-        "6781FDD40C68BA46A3E05DD947300AA773EFE447CBA6EC2E554BC1EABD453D72"
+        "21333539741678648FD5D27E3DCEBE550C9385A1A5CA5C4A646C7816ADF5D20D"
     );
     let record = fs::read_to_string(file.path()).unwrap();
     let signed = &serde_json::from_str::<Value>(record.lines().nth(2).unwrap()).unwrap()["signed"];
