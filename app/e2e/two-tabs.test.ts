@@ -248,6 +248,24 @@ describe.each([
   });
 });
 
+test.each([
+  ["is declined", "sign", "You declined in the wallet.", 8],
+  ["succeeds", "", "You sent 3 USDC", 11],
+])("a frozen tab gets its receipt after the other's next payment %s", async (_, reject, ending, total) => {
+  const { first, second, paid } = await openTabs();
+  const restore = await STEPS["a lost response"](first);
+  const wake = await freeze(first);
+  await expectReceipt(second, "not own");
+  await script(second, { reject });
+  await type(second, "You send", "3");
+  await sign(second, "Send 3 USDC");
+  await sees(second, ending);
+  await wake();
+  await restore();
+  await expectReceipt(first, "own");
+  expect([await shows(second, ending), await paid()]).toEqual([true, total]);
+});
+
 test("a different payment waits in its form, and is then made too", async () => {
   const { first, second, paid } = await openTabs();
   await type(second, "You send", "3");

@@ -98,6 +98,19 @@ test("a transaction that another tab has reported as not sent is never resent", 
   expect(node.broadcast_tx_sync).not.toHaveBeenCalled();
 });
 
+test("a reloaded tab finds the outcome of an overwritten attempt, and leaves the later one stored", async () => {
+  share({ id: "mine", signed: pending("AA11") });
+  sessionStorage.setItem(KEY, localStorage.getItem(KEY) ?? "");
+  share({});
+  const later = localStorage.getItem(KEY);
+  const { node, step } = openTab();
+  expect(step()).toMatchObject({ stage: "waiting", hashes: ["AA11"] });
+  node.tx.mockReturnValue(INCLUDED);
+  await expect.poll(step).toMatchObject({ stage: "done", id: "mine", hash: "AA11", lookalike: false });
+  expect(localStorage.getItem(KEY)).toBe(later);
+  expect(openTab().step()).toBeUndefined();
+});
+
 test("a transaction that the index does not have stays open, however late it is", async () => {
   share({ signed: pending("AA11", -3_600_000) });
   const { node, step } = openTab();

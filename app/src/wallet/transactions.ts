@@ -60,8 +60,11 @@ export type Confirmed = Pick<Attempt, "input"> & {
   amounts?: AssetAmount[] | undefined;
 };
 
-/** An attempt that this tab owns. `ended` aborts when it no longer does, and `late` also at its deadline. */
-type Owned = { slot: string; attempt: Attempt; ended: AbortController; late: AbortController };
+/**
+ * An attempt that this tab owns. `ended` aborts when it no longer does, and `late` also at its deadline. `isCopy`: the
+ * store has a later attempt, so this one exists only in this tab.
+ */
+type Owned = { slot: string; attempt: Attempt; ended: AbortController; late: AbortController; isCopy?: true };
 
 const hashesOf = ({ hash, replaces = [] }: Pending) => [...replaces, hash];
 const waiting = (pending: Pending) => ({ stage: "waiting" as const, hashes: hashesOf(pending) });
@@ -91,9 +94,10 @@ export class Transactions {
     this.link = link;
     this.attempts = new Attempts(network.file.chain_id);
     for (const slot of this.attempts.slots()) {
-      const attempt = this.attempts.read(slot);
+      const [attempt, copy] = [this.attempts.read(slot), this.attempts.copyOf(slot)];
       // Another tab may have seen the outcome while this one was unloaded.
-      if (attempt?.signed && (isOpen(attempt) || isOpen(this.attempts.copyOf(slot)))) this.show(slot);
+      if (isOpen(copy) ? copy?.signed || attempt?.signed : isOpen(attempt) && attempt?.signed)
+        this.show(slot);
     }
     this.attempts.watch((slot) => busy(this.steps.get(slot)) && this.show(slot));
   }
@@ -181,11 +185,14 @@ export class Transactions {
     this.turns.set(address, Promise.allSettled([this.turns.get(address), work]));
   }
 
-  /** Shows the stored attempt, unless this tab owns it and it is still open. */
+  /** Shows the stored attempt, unless this tab owns it and it is still open, or lacks the outcome of an earlier one. */
   private show(slot: string): void {
     const attempt = this.attempts.read(slot);
     const [owned, step] = [this.owned.get(slot), this.steps.get(slot)];
-    if (attempt === undefined) return;
+    if (attempt === undefined || owned?.isCopy) return;
+    const copy = this.attempts.copyOf(slot);
+    if (copy?.signed && isOpen(copy) && copy.id !== attempt.id)
+      return void this.followCopy(copy, copy.signed);
     const { id, input, sums, signed, outcome } = attempt;
     const isShown = step?.id === id;
     if (isShown && (outcome ? !busy(step) : owned)) return;
@@ -204,6 +211,20 @@ export class Transactions {
       this.set(slot, { ...(signed ? waiting(signed) : { stage: "unsigned" }), elsewhere: true }, origin);
       void this.takeOver(slot);
     }
+  }
+
+  /** Asks the chain for an outcome that was overwritten before this tab read it. It broadcasts and shares nothing. */
+  private async followCopy(copy: Attempt, signed: Pending): Promise<void> {
+    const { id, input, sums } = copy;
+    const slot = slotOf(copy);
+    this.owned.get(slot)?.ended.abort();
+    const owned = this.own(copy, () => {});
+    owned.isCopy = true;
+    const isShown = this.steps.get(slot)?.id === id;
+    this.set(slot, waiting(signed), isShown ? this.origins.get(slot) : { id, input, sums, resumed: true });
+    const library = await loadSendingCode();
+    if (library === undefined) return this.set(slot, { ...waiting(signed), needsReload: true });
+    await this.settle(library, owned, library.follow(this.live.rpc, { ...signed, until: 0 }), []);
   }
 
   /** Once the owner is gone, follows what it has signed, or else frees the place. */
@@ -316,7 +337,7 @@ export class Transactions {
     const { rpc } = this.live;
     try {
       const { hash, height, events } = await result;
-      const signed = this.attempts.read(owned.slot)?.signed;
+      const signed = (owned.isCopy ? owned.attempt : this.attempts.read(owned.slot))?.signed;
       const lookalike = signed !== undefined && !hashesOf(signed).includes(hash);
       this.finish(owned, { stage: "done", hash, height, events, lookalike });
     } catch (error) {
@@ -343,7 +364,8 @@ export class Transactions {
 
   private finish(owned: Owned, outcome: Outcome): void {
     if (!this.stillOwns(owned)) return;
-    this.attempts.write({ ...owned.attempt, outcome });
+    if (owned.isCopy) this.attempts.copy({ ...owned.attempt, outcome });
+    else this.attempts.write({ ...owned.attempt, outcome });
     owned.ended.abort();
     this.set(owned.slot, { ...outcome, tx: owned.attempt.signed?.tx });
     this.live.refresh();
