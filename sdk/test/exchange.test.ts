@@ -92,6 +92,21 @@ test("a key that is no text, and a memo that would be lost, are refused", async 
   await expect(payouts.pay("a", payment, { memo: "7" } as object)).rejects.toThrow("belongs in its payment");
 });
 
+test.each([
+  [{ memo: 2002 }, "memo must be a string"],
+  [{ note: "2002" }, 'no field "note"'],
+  [{ amount: 12.5 }, 'amount must be a string such as "12.5 USDM"'],
+])("a payment with %o is refused, and leaves its key free", async (change, cause) => {
+  const { mars, sender, sent } = await chain(includes(accepted));
+  const payouts = new Payouts(mars, sender, newStore());
+  await expect(payouts.pay("a", { ...payment, ...(change as object) })).rejects.toMatchObject({
+    name: "RangeError",
+    message: expect.stringContaining(cause),
+  });
+  await payouts.pay("a", payment);
+  expect(sent).toHaveLength(1);
+});
+
 test("a stored transaction is sent again, even after ten minutes", async () => {
   const { payouts, sent } = await afterDrop();
   vi.setSystemTime(Date.now() + 3_600_000);

@@ -11,10 +11,18 @@ export type Payment = { to: string; amount: Amount; memo?: string | undefined };
 /** The same for every way of writing one payment. `amount` is in base units. */
 export type Terms = Record<"chain" | "from" | "to" | "asset" | "amount" | "memo", string>;
 
-const sumOf = ({ network }: Mars, { amount }: Payment): AssetAmount =>
-  typeof amount === "string" ? network.amount(amount) : amount;
+function sumOf({ network }: Mars, { amount }: Payment): AssetAmount {
+  if (typeof amount === "string") return network.amount(amount);
+  if (amount?.asset && typeof amount.amount === "bigint") return amount;
+  throw new RangeError(
+    `A payment's amount must be a string such as "12.5 USDM", or an asset with a bigint of base units.`,
+  );
+}
 
 export function termsOf(mars: Mars, from: string, payment: Payment): Terms {
+  const unknown = Object.keys(payment).find((field) => !["to", "amount", "memo"].includes(field));
+  if (unknown !== undefined)
+    throw new RangeError(`A payment has no field "${unknown}", only "to", "amount" and "memo".`);
   const { asset, amount } = sumOf(mars, payment);
   const [to, memo] = [payment.to.toLowerCase(), payment.memo ?? ""];
   return { chain: mars.network.file.chain_id, from, to, asset: asset.key, amount: `${amount}`, memo };

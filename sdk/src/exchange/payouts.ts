@@ -76,7 +76,8 @@ export class Payouts {
    * stays so unless another call pays it. After any other error it may be paid.
    *
    * Repeating does not resolve `OutcomeUnknown` in two cases. If the node has pruned the blocks, use one that has
-   * them. A `lookalike` was signed without this store, so find out whether it was meant for this key.
+   * them. A `lookalike` was signed without this store, so find out whether it was this payment. If it was, book
+   * that hash. Otherwise pay under a new key.
    */
   async pay(key: string, payment: Payment, options: PayoutOptions = {}): Promise<Included> {
     // In JavaScript, 7 and "7" would be two keys.

@@ -77,6 +77,9 @@ export async function plan(
   { feeGranter, since = 0, maxGasPrices = [], extraGas = randomExtraGas(), ...options }: PlanOptions = {},
 ): Promise<Plan> {
   const { network, rpc } = chain;
+  // The encoder would write an empty memo instead.
+  if (typeof (options.memo ?? "") !== "string")
+    throw new RangeError(`A memo must be a string, but this one has the type ${typeof options.memo}.`);
   checkExtraGas(extraGas);
   checkListedPrices(network);
   if (feeGranter !== undefined && !network.isAddress(feeGranter))
