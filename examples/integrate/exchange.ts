@@ -1,6 +1,7 @@
 // An exchange's wallet on the command line.
 
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { balance, formatUnits, runQuery } from "mars-sdk";
@@ -28,7 +29,16 @@ async function scan(after: number): Promise<void> {
 }
 
 async function withdraw([id = "", to = "", usdm = "", memo = ""]: string[]): Promise<void> {
-  const folder = fileURLToPath(new URL("payouts", import.meta.url));
+  const here = fileURLToPath(new URL(".", import.meta.url));
+  // Up to 0.23.0 this example kept its records there, and `Payouts` does not read them.
+  const old = join(here, "signed", `${encodeURIComponent(id)}.json`);
+  if (existsSync(old)) {
+    throw new Error(
+      `An earlier version signed withdrawal ${id}, so it may be paid. Pass "pending" from ${old} to follow() ` +
+        "of mars-sdk/signing. Only if that throws NotSent or TransactionFailed, withdraw under a new ID.",
+    );
+  }
+  const folder = join(here, "payouts");
   mkdirSync(folder, { recursive: true });
   await new Payouts(mars, me, folderStore(folder)).pay(id, { to, amount: `${usdm} USDM`, memo });
   console.log(`withdrawal ${id} is paid`);

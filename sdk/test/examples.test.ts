@@ -106,3 +106,19 @@ test("the examples in the user manual compile", () => {
   const paths = ["README.md", ...pages, ...readmes];
   compile(paths.flatMap(examplesOnPage), `${GIVEN}\n${INTRODUCED}`);
 });
+
+test("the exchange example refuses a withdrawal that its version of 0.23.0 has signed", () => {
+  const folder = mkdtempSync(join(tmpdir(), "mars-exchange-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const example = join(sdk, "../examples/integrate");
+  spawnSync(join(sdk, "node_modules/.bin/tsc"), ["--project", example, "--noCheck", "--outDir", folder]);
+  for (const name of ["node_modules", "signed"]) mkdirSync(join(folder, name));
+  symlinkSync(sdk, join(folder, "node_modules/mars-sdk"));
+  writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
+  writeFileSync(join(folder, "connect.js"), "export const mars = {}, me = {};");
+  writeFileSync(join(folder, "signed/w%2F1.json"), "{}");
+  const args = [join(folder, "exchange.js"), "withdraw", "w/1", "mars1customer", "12.5"];
+  const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
+  expect([status, stderr]).toEqual([1, expect.stringContaining("signed withdrawal w/1, so it may be paid")]);
+  expect(existsSync(join(folder, "payouts"))).toBe(false);
+});
