@@ -55,7 +55,8 @@ function bodyEntries(body) {
 }
 
 /**
- * Refuses a field that is not `known`, or that has two values. Null is no value, and an empty one yields to another.
+ * Refuses a field that is not `known`, or that has two values. Null becomes undefined. Like an empty value, it yields
+ * to another.
  * @type {(request: IncomingMessage, known: string[]) => Promise<Fields>}
  */
 export async function readFields(request, known) {
@@ -70,7 +71,7 @@ export async function readFields(request, known) {
       throw new BadRequest(`${field} is unknown; this request takes ${known.join(", ") || "none"}`);
     if (earlier && value && earlier !== value)
       throw new BadRequest(`${field} is both ${JSON.stringify(earlier)} and ${JSON.stringify(value)}`);
-    if (!earlier && value !== null) fields[name] = value;
+    if (!earlier) fields[name] = value ?? earlier;
   }
   return fields;
 }

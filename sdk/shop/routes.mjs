@@ -10,6 +10,7 @@ import { readFields } from "./fields.mjs";
 /** @typedef {{ status: number, headers: Record<string, string>, body: string }} Reply */
 
 const ORDER_FIELDS = ["usdm", "amount", "currency", "rate", "id", "description", "return_url", "reference"];
+const KEY_HEADERS = ["Idempotency-Key", "X-Idempotency-Key"];
 const STATEMENT_FIELDS = ["period", "time_zone", "format"];
 
 /** @type {(status: number, value: object) => Reply} */
@@ -23,9 +24,11 @@ const json = (status, value) => ({
 async function createOrder(shop, request) {
   const fields = await readFields(request, ORDER_FIELDS);
   // Both callers expect a repeated order to get the same invoice.
-  if (fields.id === "") throw new BadRequest('the field "id" is empty; leave it out to get a random id');
-  if (!fields.id && "idempotency-key" in request.headers)
-    throw new BadRequest('the header Idempotency-Key does not identify an order; give the field "id"');
+  if ("id" in fields && !fields.id)
+    throw new BadRequest('the field "id" is empty; leave it out to get a random id');
+  const header = KEY_HEADERS.find((name) => name.toLowerCase() in request.headers);
+  if (!fields.id && header)
+    throw new BadRequest(`the header ${header} does not identify an order; give the field "id"`);
   const { isNew, ...order } = await shop.order(fields);
   return json(isNew ? 201 : 200, order);
 }
@@ -78,7 +81,7 @@ export async function answer(shop, request) {
     const { pathname } = new URL(url, "http://shop");
     if (method === "POST" && pathname === "/orders") return await createOrder(shop, request);
     if (pathname === "/statement") return await exportStatement(shop, request);
-    if (pathname.startsWith("/orders/"))
+    if (/^\/orders\/./.test(pathname))
       return await showOrder(shop, request, pathname.slice("/orders/".length));
     return json(404, {
       error: `${method} ${pathname} is not POST /orders, GET /orders/ID or GET /statement`,

@@ -110,6 +110,8 @@ test("every request refuses what it would ignore, and books nothing", async () =
     ["POST /orders?usdm=1", '--x\r\nContent-Disposition: form-data; name="id"', "neither a JSON object nor"],
     ["POST /orders?usdm=1", gzipSync("id=7"), "not text in UTF-8"],
     ["POST /orders?usdm=1", "", "Idempotency-Key does not identify", { "Idempotency-Key": "7" }],
+    ["POST /orders?usdm=1", "", "X-Idempotency-Key does not identify", { "X-Idempotency-Key": "7" }],
+    ["POST /orders?usdm=1", '{"id": null}', '"id" is empty'],
     ["GET /orders/77?usdm=2", "", '"usdm" is unknown; this request takes none'],
     ["POST /orders/77", '{"usdm": 2}', '"usdm" is unknown'],
     ["GET /statement?period=2026&period=2027", "", '"period" is both "2026" and "2027"'],
@@ -127,6 +129,8 @@ test("every request refuses what it would ignore, and books nothing", async () =
   expect(readFileSync(shop.journal, "utf8")).toBe(journal);
   const misplaced = await fetch(`${shop.url}/orders?id=77`);
   expect(await misplaced.text()).toContain("GET /orders is not POST /orders");
+  const slash = await fetch(`${shop.url}/orders/?usdm=4.5`, { method: "POST" });
+  expect([slash.status, await slash.text()]).toEqual([404, expect.stringContaining("is not POST /orders,")]);
 });
 
 test("DELETE does not pretend to cancel an order", async () => {
