@@ -117,7 +117,7 @@ fn an_unclear_table_is_read_once_it_is_told_how() {
         (r#"{"denom": "uxms", "list": {"@1": 1000000, "@2": 2000000}}"#, "see --unit", uxms()),
         (
             r#"{"@1": [{"denom": "uxms", "amount": "1000000"}], "@2": [{"denom": "uxms", "amount": "2000000"}]}"#,
-            "--unit uxms",
+            "see --unit",
             uxms(),
         ),
         ("@1;1,000\n@2;2", "two ways", laid_out(Layout { mark: Some(Mark::Comma), ..Layout::default() })),
