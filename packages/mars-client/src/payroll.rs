@@ -113,13 +113,23 @@ fn comparable(name: &str) -> String {
 
 /// The bank sends and contract calls of `payer`, also within grants.
 fn payments_of(payer: &str, messages: Vec<Any>) -> Vec<Any> {
+    let own = payments(messages).into_iter().filter(|(sender, _)| sender.eq_ignore_ascii_case(payer));
+    own.map(|(_, message)| message).collect()
+}
+
+/// The account that pays a list of payments.
+pub fn payer_of(messages: Vec<Any>) -> Option<String> {
+    payments(messages).pop().map(|(sender, _)| sender)
+}
+
+fn payments(messages: Vec<Any>) -> Vec<(String, Any)> {
     let of_message = |message: Any| {
         if let Some(MsgExec { msgs, .. }) = unpack(&message) {
-            return payments_of(payer, msgs);
+            return payments(msgs);
         }
         let sender = unpack(&message).map(|send: MsgSend| send.from_address);
         let sender = sender.or_else(|| unpack(&message).map(|call: MsgExecuteContract| call.sender));
-        Vec::from_iter(sender.is_some_and(|sender| sender.eq_ignore_ascii_case(payer)).then_some(message))
+        Vec::from_iter(sender.map(|sender| (sender, message)))
     };
     messages.into_iter().flat_map(of_message).collect()
 }

@@ -307,8 +307,10 @@ impl Signer {
             if estimate.gas_used.is_none() {
                 self.learn_sequence(&mut account, report).await?;
             }
-            let sent =
-                self.broadcast_at(&mut account, messages, &options.note, &estimate, bidder, report).await;
+            let signed =
+                self.sign_at(self.account(&mut account).await?, messages, &options.note, &estimate).await?;
+            report(Progress::Signed(signed.clone()));
+            let sent = self.broadcast_at(&mut account, signed, bidder).await;
             if !matches!(sent, Err(Error::NotIncluded { .. })) || corrections.next().is_none() {
                 return sent.inspect(|txhash| report(Progress::Broadcast { txhash: txhash.clone() }));
             }
@@ -460,16 +462,13 @@ impl Signer {
         }
     }
 
-    async fn broadcast_at(
+    async fn sign_at(
         &self,
-        account: &mut Option<AccountState>,
+        at: AccountState,
         messages: &[Any],
         note: &str,
         estimate: &Estimate,
-        bidder: Option<Bidder<'_>>,
-        report: &(dyn Fn(Progress) + Sync),
-    ) -> Result<String> {
-        let at = self.account(account).await?;
+    ) -> Result<Sent> {
         let status = self.chain.status().await?;
         let blocks = match self.expiry {
             Expiry::Never => None,
@@ -478,18 +477,25 @@ impl Signer {
         };
         let last_block = blocks.map(|blocks| status.height.saturating_add(blocks).max(1));
         let bytes = self.sign(body(messages, note, last_block.unwrap_or(0)), self.fee(estimate), at)?;
-        let sent = Sent {
+        Ok(Sent {
             chain_id: self.chain_id.clone(),
             sender: self.address.to_string(),
-            bytes: bytes.clone().into(),
+            bytes: bytes.into(),
             signed_after: Tip { height: status.height, hash: status.block_hash, time: status.block_time },
-        };
-        let validity = Validity::of(&sent)?;
-        report(Progress::Signed(sent));
+        })
+    }
+
+    async fn broadcast_at(
+        &self,
+        account: &mut Option<AccountState>,
+        signed: Sent,
+        bidder: Option<Bidder<'_>>,
+    ) -> Result<String> {
+        let validity = Validity::of(&signed)?;
         // Unless a node accepts the transaction, the next sequence is unknown.
-        *account = None;
-        let txhash = self.chain.deliver(bytes, Some(validity), bidder).await?;
-        *account = Some(AccountState { sequence: at.sequence.saturating_add(1), ..at });
+        let at = account.take();
+        let txhash = self.chain.deliver(signed.bytes.into(), Some(validity), bidder).await?;
+        *account = at.map(|at| AccountState { sequence: at.sequence.saturating_add(1), ..at });
         Ok(txhash)
     }
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::cells::{ADDRESS_WORDS, has_prefix, is_in, mentions, resembles_number};
+use super::cells::{ADDRESS_WORDS, has_prefix, is_in, mentions, resembles_number, words};
 use super::grid::{Format, Grid, Row};
 use super::numbers;
 use super::problems::Problem;
@@ -12,7 +12,7 @@ use crate::io::text::quoted;
 /// The known names of the amount consist of these, assets and [`FILLERS`].
 const AMOUNT_WORDS: &str = "amount amounts tokens airdrop allocation reward rewards payout limit quantity pay payment \
                             salary wage wages net due total usd betrag montant importe monto importo valor bedrag";
-const FILLERS: &str = "in of to token coin coins claim mint send";
+const FILLERS: &str = "in of to token coin coins claim mint send monthly weekly";
 /// Names of a column in which a number is out of place.
 const NOTE_WORDS: &str = "note notes comment comments remark remarks reason description name";
 /// Maximum number of columns listed in an error.
@@ -117,7 +117,16 @@ impl<'a> Columns<'a> {
             return self.chosen(choice);
         }
         let numbers = self.select(|content| content.numbers && content.column != *address);
-        match self.amounts(address).as_slice() {
+        let mut named = self.amounts(address);
+        if self.vocabulary.has_total() && named.iter().any(|column| numbers.contains(column)) {
+            named.retain(|column| numbers.contains(column));
+        } else if !named.is_empty() {
+            // No total would show that "Tokens" was read where "Airdrop share" was meant.
+            let is_rival = |column: &&Column| !named.contains(column) && self.may_name_amount(&column.name);
+            let rivals: Vec<_> = numbers.iter().copied().filter(is_rival).collect();
+            named.extend(rivals);
+        }
+        match named.as_slice() {
             [only] => Ok((*only).clone()),
             [] if numbers.is_empty() => {
                 let advice =
@@ -132,6 +141,13 @@ impl<'a> Columns<'a> {
             ))),
             several => Err(self.ambiguous(several, "amount")),
         }
+    }
+
+    fn may_name_amount(&self, name: &str) -> bool {
+        let is_known = |word: &String| {
+            is_in(word, AMOUNT_WORDS) || is_in(word, FILLERS) || self.vocabulary.is_asset(word)
+        };
+        words(name).iter().any(is_known)
     }
 
     /// Rejects a row whose cells may have moved to other columns.

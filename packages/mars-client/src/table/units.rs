@@ -6,19 +6,19 @@
 use std::collections::BTreeMap;
 
 use super::Column;
-use super::cells::{is_currency_sign, is_in, words};
+use super::cells::{is_currency_sign, is_in, mentions, words};
 use super::grid::{Grid, Row};
 use crate::checkout::Currency;
 use crate::io::text::quoted;
 use crate::network::Asset;
 
-/// Names of a column that holds units, even unknown ones.
-const UNIT_COLUMNS: &str = "asset token currency denom decimals";
+/// Names of a column that holds units, even unknown ones. The second kind counts within a longer name too.
+const UNIT_COLUMNS: [&str; 2] = ["asset token coin symbol ticker unit units decimals", "currency ccy denom"];
 /// These fit whole units of an asset with USD in its symbol.
 const DOLLARS: &str = "$ us$ $us usd us dollar dollars";
 /// A list has no total that would expose a scale. The second kind stands for base units.
 const SCALES: [&str; 2] = [
-    "% percent percentage pct bps cents wei gwei milli k m 000 000s thousand thousands million millions",
+    "% percent percentage pct bps cents wei gwei milli k m x1000 000 000s thousand thousands million millions",
     "micro microxms base raw atomic units 1e6 e6",
 ];
 
@@ -123,7 +123,7 @@ impl<'a> Vocabulary<'a> {
             let is_announced =
                 is_in(&last, "denom decimals") || (follows_in && is_in(&noun, "amount amounts figures"));
             let is_unit = match self.is_scale(&word) {
-                true => follows_in,
+                true => follows_in || is_in(&word, "thousands millions 000s x1000 micro microxms"),
                 false => self.is_surely_unit(&word) && !is_in(&word, "mars all top"),
             };
             if is_announced || is_unit {
@@ -192,8 +192,10 @@ impl<'a> Units<'a> {
         let of_units = |column: Column| {
             let cells = || body.iter().map(|row| row.cell(column.index)).filter(|cell| !cell.is_empty());
             let has_asset = cells().any(|cell| vocabulary.is_asset(cell));
-            let has_units =
-                is_in(&column.name, UNIT_COLUMNS) || cells().all(|cell| vocabulary.is_surely_unit(cell));
+            let [names, parts] = UNIT_COLUMNS;
+            let has_units = is_in(&column.name, names)
+                || mentions(&column.name, parts)
+                || cells().all(|cell| vocabulary.is_surely_unit(cell));
             (has_asset || has_units).then_some((column, has_asset))
         };
         Self {

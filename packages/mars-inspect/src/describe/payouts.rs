@@ -42,14 +42,13 @@ impl Payout {
         messages.iter().flat_map(of_message).collect()
     }
 
-    /// The same for a message of a transaction, also within grants.
-    pub fn in_transaction(mars: &Mars, message: &Any) -> Vec<Self> {
-        match unpack(message) {
-            Some(MsgExec { msgs, .. }) => {
-                msgs.iter().flat_map(|inner| Self::in_transaction(mars, inner)).collect()
-            }
-            None => Self::all(mars, as_in_proposal(message).map(|(_, call)| call).as_slice()),
+    /// The same for a message of a transaction, also within grants. Each message that is no such payment gives none.
+    pub fn in_transaction(mars: &Mars, message: &Any) -> Vec<Option<Self>> {
+        if let Some(MsgExec { msgs, .. }) = unpack(message) {
+            return msgs.iter().flat_map(|inner| Self::in_transaction(mars, inner)).collect();
         }
+        let payouts = Self::all(mars, as_in_proposal(message).map(|(_, call)| call).as_slice());
+        if payouts.is_empty() { vec![None] } else { payouts.into_iter().map(Some).collect() }
     }
 
     fn of_token(mars: &Mars, message: &CosmosMsg) -> Option<Self> {

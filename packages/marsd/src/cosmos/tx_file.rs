@@ -7,6 +7,7 @@ use clap::Args;
 use mars_client::Error;
 use mars_client::chain::Chain;
 use mars_client::io::moment::duration;
+use mars_client::payroll::{History, payer_of};
 use mars_client::plan::{Declined, Reason};
 use mars_client::tx::{Progress, hash};
 use mars_format::tx_file::TxFile;
@@ -16,7 +17,7 @@ use crate::context::Context;
 use crate::cosmos::wasm::show::{new_contract, stored_code};
 use crate::failure::Outcome;
 use crate::receipt::tx::{accepted, report_progress, report_sent, with_receipt};
-use crate::receipt::tx_file::explained;
+use crate::receipt::tx_file::{explained, total};
 
 #[derive(Debug, Args)]
 pub struct Show {
@@ -38,7 +39,23 @@ pub struct Broadcast {
 
 impl Show {
     pub async fn run(self, context: &Context) -> Outcome {
-        Ok(explained(context, &TxFile::load(&self.file)?).await.0)
+        let file = TxFile::load(&self.file)?;
+        warn_of_a_paid_name(context, &file).await;
+        Ok(explained(context, &file).await.0)
+    }
+}
+
+/// A payroll may have been paid since it was drafted, and a new signature would pay it again. A file does not say
+/// whether it is a payroll, so only its signers can decide. They may have no node.
+async fn warn_of_a_paid_name(context: &Context, file: &TxFile) {
+    let (name, messages) = (&file.body.memo, file.messages.iter().flatten().cloned().collect());
+    let is_named_list = !name.trim().is_empty() && total(context, file).is_some();
+    let Some(payer) = payer_of(messages).filter(|_| is_named_list) else { return };
+    let history = History::read(context, &payer, &payer).await;
+    let history = history.unwrap_or_else(|error| History::unread(error.to_string()));
+    context.notify(history.notice.as_slice());
+    if let Err(reason) = history.require_new(name) {
+        context.warn(context.declined(*reason).text());
     }
 }
 

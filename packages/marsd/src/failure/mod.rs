@@ -240,7 +240,7 @@ impl Failure {
             Self::Guarded { hint, .. } => return Some(hint.clone()),
             Self::Earlier { txhash, .. } => {
                 return Some(format!(
-                    "nothing new was sent; check marsd query tx {txhash}, because the next run will send a new one"
+                    "nothing new was sent; check marsd query tx {txhash}, because a later run will send a new one"
                 ));
             }
             Self::Unwritten { txhash, .. } => return Some(format!("marsd query tx {txhash} shows it")),

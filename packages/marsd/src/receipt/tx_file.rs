@@ -4,7 +4,7 @@ use mars_client::proto::cosmos::tx::v1beta1::SignerInfo;
 use mars_codec::address;
 use mars_codec::proto::TxBody;
 use mars_codec::tx::PubKey;
-use mars_format::figures::grouped;
+use mars_format::figures::{count, grouped, length};
 use mars_format::tx_file::TxFile;
 use mars_format::tx_file::multisig::Multisig;
 use mars_inspect::describe::payouts::{Payout, Summary};
@@ -25,15 +25,27 @@ pub async fn explained(context: &Context, file: &TxFile) -> (Output, Vec<String>
             Err(undecoded) => tx_message::marked(&undecoded.json),
         });
     }
-    let payouts = file.messages.iter().flatten().flat_map(|message| Payout::in_transaction(context, message));
-    let summary = Summary::of(&payouts.collect::<Vec<_>>());
-    let mut rows = Vec::from_iter((summary.count > 1).then(|| ("total", summary.headline(context))));
+    let mut rows = Vec::from_iter(total(context, file).map(|total| ("total", total)));
     rows.extend(terms(context, file));
     let mut json: Map<String, Value> =
         rows.iter().map(|(name, value)| (name.replace(' ', "_"), value.as_str().into())).collect();
     let text = format!("{}\n{}", numbered(&messages), fields(rows));
     json.insert("messages".into(), messages.into());
     (Output::new(json.into(), text), facts.warnings)
+}
+
+/// The total of each asset, if there are several payments. A co-signer must know what it leaves out.
+pub fn total(context: &Context, file: &TxFile) -> Option<String> {
+    let of = |message: &Result<_, _>| {
+        message.as_ref().map_or(vec![None], |it| Payout::in_transaction(context, it))
+    };
+    let (payouts, others): (Vec<_>, Vec<_>) = file.messages.iter().flat_map(of).partition(Option::is_some);
+    let summary = Summary::of(&payouts.into_iter().flatten().collect::<Vec<_>>());
+    let others = match others.len() {
+        0 => String::new(),
+        others => format!(", not counting {}", count(length(others), "other message")),
+    };
+    (summary.count > 1).then(|| summary.headline(context) + &others)
 }
 
 /// All but the messages. What is not set is left out.

@@ -125,8 +125,12 @@ async fn take_over(context: &Context, fingerprint: String) -> Result<Option<Entr
             Claim::Unrelated => {}
         }
     }
-    retried
-        .map_or(Ok(None), |sent| Err(unknown(&sent)("another run is retrying it, so this one sent nothing")))
+    // Exit code 8 would tell a script to go on until it pays beside the other run.
+    retried.map_or(Ok(None), |sent| {
+        let txhash = sent.txhash();
+        let message = format!("an earlier run of this command sent {txhash}, and another run is retrying it");
+        Err(Failure::Earlier { txhash, message })
+    })
 }
 
 /// Until a node has answered, the outcome stays unknown. Any other exit code would invite a payment from elsewhere.

@@ -190,7 +190,7 @@ fn a_second_retry_beside_the_first_sends_nothing() {
     let silent = proxy::start(&chain.node.rpc, move |_, _| asked.send(()).ok().and(None));
     let mut first = chain.spawn(&format!("{} --node {silent}", pay(1)));
     is_waiting.recv_timeout(HANG).unwrap();
-    assert_has(&chain.error(8, &pay(1))["message"], "another run is retrying it");
+    assert_has(&chain.error(10, &pay(1))["message"], "another run is retrying it");
     first.kill().unwrap();
     first.wait().unwrap();
     assert_eq!((&chain.run(&pay(1))["txhash"], chain.paid(1)), (&json!(txhash), 1));

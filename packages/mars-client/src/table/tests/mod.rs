@@ -239,3 +239,21 @@ fn errors_stay_short() {
         }
     }
 }
+
+#[test]
+fn a_list_has_no_total_to_expose_a_wrong_column_or_scale() {
+    for header in ["Total,Final airdrop", "Tokens,Airdrop share", "XMS,Airdrop (10%)", "tokens,max mint"] {
+        let text = format!("Address,{header}\n@1,1000.0,1\n@2,2000.0,2");
+        assert_refused(&text, &Flags::default(), "choose with --amount-column");
+        assert_eq!(read(&text.replace(" (10%)", ""), &amounts("3")), Ok(list(WHOLE, 2 * WHOLE)));
+    }
+    for (text, cause) in [
+        ("address,amount,unit\n@1,3500000,base units", "\"base units\""),
+        ("address,amount,symbol\n@1,35,ATOM", "\"ATOM\""),
+        ("All values are micro units\naddress,amount\n@1,35", "\"micro\""),
+        ("Airdrop (thousands)\naddress,amount\n@1,35", "\"thousands\""),
+        ("address,amount (x1000)\n@1,35", "\"x1000\""),
+    ] {
+        assert_refused(text, &Flags::default(), cause);
+    }
+}

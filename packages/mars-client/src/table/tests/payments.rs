@@ -200,3 +200,21 @@ fn a_payroll_that_could_be_misread_is_refused_with_the_cause() {
     });
     assert_eq!(missed.collect::<Vec<_>>(), []);
 }
+
+#[test]
+fn a_column_of_currencies_counts_whatever_its_cells() {
+    for (name, cells) in
+        [("Currency code", ["JPY", "USDT"]), ("Ccy", ["JPY", "n/a"]), ("Coin", ["ETH", "ETH"])]
+    {
+        let text = format!("Wallet,Amount,{name}\n@1,100,{}\n@2,200,{}", cells[0], cells[1]);
+        let said = read(&text, "300USDM").unwrap_err();
+        assert!(said.contains(&format!("says {:?}", cells[0])), "{said}");
+    }
+}
+
+#[test]
+fn a_column_without_numbers_is_no_rival_of_the_amount() {
+    for text in ["Wallet,Amount,Payment\n@1,5,salary", "Wallet,Monthly salary\n@1,5"] {
+        assert_eq!(read(text, "5USDM"), paid(&["@1 5 USDM"]), "{text}");
+    }
+}

@@ -71,6 +71,29 @@ fn a_name_and_its_payees_are_remembered_for_ninety_days() {
 }
 
 #[test]
+fn a_co_signer_learns_that_a_draft_was_paid_and_what_its_total_leaves_out() {
+    let (mars, chain) = company();
+    let line = pay(&mars, &[1, 2], "--note June --from minter");
+    let mut draft = mars.run(&format!("{line} --generate-only"));
+    let show = |draft: &Value| {
+        fs::write(mars.path("draft.json"), draft.to_string()).unwrap();
+        mars.text("tx show draft.json")
+    };
+    let shown = show(&draft);
+    assert!(shown.contains("2 USDM in all") && !shown.contains(TAKEN), "{shown}");
+    mars.run(&line);
+    let coins = json!([{"denom": "uusdc", "amount": "5"}]);
+    draft["body"]["messages"]
+        .as_array_mut()
+        .unwrap()
+        .push(json!({"@type": "/cosmos.bank.v1beta1.MsgMultiSend",
+        "inputs": [{"address": MINTER, "coins": coins}], "outputs": [{"address": TRADER, "coins": coins}]}));
+    let shown = show(&draft);
+    assert!(shown.contains("in all, not counting ") && shown.contains(TAKEN), "{shown}");
+    chain.stop();
+}
+
+#[test]
 fn a_name_belongs_to_the_granter() {
     let (mars, chain) = company();
     let grants = ["/cosmwasm.wasm.v1.MsgExecuteContract", "/cosmos.bank.v1beta1.MsgSend"].map(|msg| {
