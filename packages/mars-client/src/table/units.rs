@@ -12,8 +12,10 @@ use crate::checkout::Currency;
 use crate::io::text::quoted;
 use crate::network::Asset;
 
-/// Names of a column that holds units, even unknown ones. The second kind counts within a longer name too.
-const UNIT_COLUMNS: [&str; 2] = ["asset token coin symbol ticker unit units decimals", "currency ccy denom"];
+/// How the name of a column ends that holds units, even unknown ones.
+const UNIT_COLUMNS: &str = "asset token coin symbol ticker decimals";
+/// These count anywhere in a name.
+const CURRENCY_COLUMNS: &str = "currency ccy denom";
 /// These fit whole units of an asset with USD in its symbol.
 const DOLLARS: &str = "$ us$ $us usd us dollar dollars";
 /// A list has no total that would expose a scale. The second kind stands for base units.
@@ -192,9 +194,10 @@ impl<'a> Units<'a> {
         let of_units = |column: Column| {
             let cells = || body.iter().map(|row| row.cell(column.index)).filter(|cell| !cell.is_empty());
             let has_asset = cells().any(|cell| vocabulary.is_asset(cell));
-            let [names, parts] = UNIT_COLUMNS;
-            let has_units = is_in(&column.name, names)
-                || mentions(&column.name, parts)
+            // In a payroll, a unit may be a department or an hour.
+            let has_units = words(&column.name).last().is_some_and(|word| is_in(word, UNIT_COLUMNS))
+                || mentions(&column.name, CURRENCY_COLUMNS)
+                || (vocabulary.is_list && is_in(&column.name, "unit units"))
                 || cells().all(|cell| vocabulary.is_surely_unit(cell));
             (has_asset || has_units).then_some((column, has_asset))
         };

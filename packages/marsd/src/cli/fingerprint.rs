@@ -40,18 +40,8 @@ const INCIDENTAL: [&str; 17] = [
 const URGENT: [&str; 5] = ["pause", "unpause", "confirm-pause", "pause-all", "unpause-all"];
 
 /// How the names of commands begin that set something, which a later transaction can set back.
-const SETTERS: [&str; 10] = [
-    "set-",
-    "update",
-    "delegate",
-    "vote",
-    "grant",
-    "revoke",
-    "approve",
-    "increase-",
-    "decrease-",
-    "transfer-ownership",
-];
+const SETTERS: [&str; 9] =
+    ["set-", "update", "delegate", "vote", "grant", "revoke", "approve", "decrease-", "transfer-ownership"];
 
 /// The arguments of `bank send` and `bank multi-send`, whose first may be the sender.
 const BANK_ARGUMENTS: [&str; 4] = ["to", "amount", "last", "account"];
@@ -130,9 +120,9 @@ fn meaning(context: &Context, text: &str) -> String {
     }
 }
 
-/// A file's name, encoding and line endings do not count. A folder stands for itself.
+/// A file's name, encoding and line endings do not count. The folder of an airdrop has a summary with its root.
 fn content(path: &Path) -> String {
-    match source::peek(path) {
+    match source::peek(path).or_else(|_| std::fs::read(path.join("summary.json"))) {
         Ok(bytes) => hash(&text::decode(&bytes).map_or(bytes, String::into_bytes)),
         Err(_) => path.canonicalize().unwrap_or_else(|_| path.into()).display().to_string(),
     }

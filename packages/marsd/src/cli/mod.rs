@@ -64,7 +64,7 @@ Exit codes:
     7  included in a block, but failed: the fee was charged, nothing else happened
     8  not included in a block in time: it may still be; run the same command again
     9  you declined
-   10  a check found problems, or the command skipped a part of its job or stopped because of an earlier run
+   10  a check or marsd doctor found problems, a part was skipped, or an earlier run stopped the command
   130  interrupted
 
 Results go to standard output, everything else to standard error. With --output json an error is one JSON object

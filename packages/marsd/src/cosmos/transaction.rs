@@ -29,12 +29,14 @@ impl Transaction {
                 versions.extend(replacements::versions(context, hash)?);
             }
         }
-        let records = context.record.of_transaction(&versions)?;
+        // The chain can be asked without them.
+        let records_of = |versions: &[String]| context.record.of_transaction(versions).unwrap_or_default();
+        let records = records_of(&versions);
         let last_block = self.last_block.or_else(|| records.first()?.sent.last_block());
         let found = included_version(context.chain(), &versions, last_block).await?;
         let tx = found.map_err(|missing| self.not_found(&missing, last_block))?;
         // Unrelated hashes may have been given, whose outcome this does not show.
-        let answered = context.record.of_transaction(&replacements::versions(context, &tx.txhash)?)?;
+        let answered = records_of(&replacements::versions(context, &tx.txhash)?);
         if !answered.is_empty() {
             context.note("now that its outcome is known, the command that sent it will send a new one if it runs again");
         }

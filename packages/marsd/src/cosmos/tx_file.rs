@@ -12,12 +12,13 @@ use mars_client::plan::{Declined, Reason};
 use mars_client::tx::{Progress, hash};
 use mars_format::tx_file::TxFile;
 use mars_format::tx_file::multisig::Multisig;
+use mars_inspect::describe::payouts::Payout;
 
 use crate::context::Context;
 use crate::cosmos::wasm::show::{new_contract, stored_code};
 use crate::failure::Outcome;
 use crate::receipt::tx::{accepted, report_progress, report_sent, with_receipt};
-use crate::receipt::tx_file::{explained, total};
+use crate::receipt::tx_file::explained;
 
 #[derive(Debug, Args)]
 pub struct Show {
@@ -48,12 +49,15 @@ impl Show {
 /// A payroll may have been paid since it was drafted, and a new signature would pay it again. A file does not say
 /// whether it is a payroll, so only its signers can decide. They may have no node.
 async fn warn_of_a_paid_name(context: &Context, file: &TxFile) {
-    let (name, messages) = (&file.body.memo, file.messages.iter().flatten().cloned().collect());
-    let is_named_list = !name.trim().is_empty() && total(context, file).is_some();
-    let Some(payer) = payer_of(messages).filter(|_| is_named_list) else { return };
+    let (name, messages): (_, Vec<_>) = (&file.body.memo, file.messages.iter().flatten().cloned().collect());
+    let payments = messages.iter().flat_map(|it| Payout::in_transaction(context, it)).flatten().count();
+    let Some(payer) = payer_of(messages).filter(|_| payments > 0 && !name.trim().is_empty()) else { return };
     let history = History::read(context, &payer, &payer).await;
     let history = history.unwrap_or_else(|error| History::unread(error.to_string()));
-    context.notify(history.notice.as_slice());
+    // A single payment is rarely a payroll.
+    if payments > 1 {
+        context.notify(history.notice.as_slice());
+    }
     if let Err(reason) = history.require_new(name) {
         context.warn(context.declined(*reason).text());
     }

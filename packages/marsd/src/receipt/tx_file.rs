@@ -35,7 +35,7 @@ pub async fn explained(context: &Context, file: &TxFile) -> (Output, Vec<String>
 }
 
 /// The total of each asset, if there are several payments. A co-signer must know what it leaves out.
-pub fn total(context: &Context, file: &TxFile) -> Option<String> {
+fn total(context: &Context, file: &TxFile) -> Option<String> {
     let of = |message: &Result<_, _>| {
         message.as_ref().map_or(vec![None], |it| Payout::in_transaction(context, it))
     };

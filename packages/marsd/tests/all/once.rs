@@ -200,15 +200,17 @@ fn a_second_retry_beside_the_first_sends_nothing() {
 fn a_setting_that_may_have_been_undone_is_not_reported_as_made() {
     let home = Home::deployed();
     let chain = Chain { node: Running::with(&home, &[]), home };
-    let allow = "tx token increase-allowance trader 5XMS --from minter";
-    chain.time_out(allow);
+    let raise = "tx token increase-allowance trader 20XMS --from minter";
+    let lower = "tx token decrease-allowance trader 5XMS --from minter";
+    chain.run(raise);
+    chain.time_out(lower);
     chain.resume();
-    assert_eq!(chain.run(allow)["earlier_run"], true);
+    assert_eq!(chain.run(lower)["earlier_run"], true);
 
-    chain.time_out(allow);
+    chain.time_out(lower);
     chain.resume();
-    chain.run("tx token decrease-allowance trader 10XMS --from minter");
-    assert_has(&chain.error(10, allow)["message"], "may have undone it");
+    chain.run(raise);
+    assert_has(&chain.error(10, lower)["message"], "may have undone it");
 }
 
 #[test]

@@ -204,7 +204,7 @@ fn a_payroll_that_could_be_misread_is_refused_with_the_cause() {
 #[test]
 fn a_column_of_currencies_counts_whatever_its_cells() {
     for (name, cells) in
-        [("Currency code", ["JPY", "USDT"]), ("Ccy", ["JPY", "n/a"]), ("Coin", ["ETH", "ETH"])]
+        [("Currency code", ["JPY", "USDT"]), ("Ccy", ["JPY", "n/a"]), ("Payout token", ["ETH", "ETH"])]
     {
         let text = format!("Wallet,Amount,{name}\n@1,100,{}\n@2,200,{}", cells[0], cells[1]);
         let said = read(&text, "300USDM").unwrap_err();
@@ -213,8 +213,12 @@ fn a_column_of_currencies_counts_whatever_its_cells() {
 }
 
 #[test]
-fn a_column_without_numbers_is_no_rival_of_the_amount() {
-    for text in ["Wallet,Amount,Payment\n@1,5,salary", "Wallet,Monthly salary\n@1,5"] {
+fn ordinary_columns_need_no_option() {
+    for text in [
+        "Wallet,Amount,Payment\n@1,5,salary",
+        "Wallet,Monthly salary\n@1,5",
+        "Unit,Wallet,Units,Amount\nSales,@1,2,5",
+    ] {
         assert_eq!(read(text, "5USDM"), paid(&["@1 5 USDM"]), "{text}");
     }
 }

@@ -81,7 +81,9 @@ fn a_co_signer_learns_that_a_draft_was_paid_and_what_its_total_leaves_out() {
     };
     let shown = show(&draft);
     assert!(shown.contains("2 USDM in all") && !shown.contains(TAKEN), "{shown}");
+    let single = mars.run(&pay(&mars, &[1], "--note June --from minter --generate-only"));
     mars.run(&line);
+    assert!(show(&single).contains(TAKEN));
     let coins = json!([{"denom": "uusdc", "amount": "5"}]);
     draft["body"]["messages"]
         .as_array_mut()
