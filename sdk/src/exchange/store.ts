@@ -1,5 +1,7 @@
 // The caller's storage for payouts, and the one operation that they build on it.
 
+import { parseJson } from "../json.js";
+
 /**
  * Texts by name, which never change: a table with a unique column, for example. A name has up to 100 characters from
  * `a-z 0-9 -`. All programs that pay from one account must share one store.
@@ -23,7 +25,7 @@ export class StoreFailed extends Error {
 export async function read<T>(store: PayoutStore, name: string): Promise<T | undefined> {
   try {
     const text = await store.get(name);
-    return text == null ? undefined : JSON.parse(text);
+    return text == null ? undefined : parseJson<T>(text);
   } catch (cause) {
     throw new StoreFailed(`The store cannot read ${name}: ${cause}`, { cause });
   }
