@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use mars_client::plan::Level;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{Style, say, say_json};
 
@@ -37,15 +37,6 @@ impl Printer {
         match self.style {
             Some(Style::Text | Style::Brief) => say(format_args!("{label}: {text}")),
             Some(Style::Json) => say_json(&json!({label: text.to_string()})),
-            None => {}
-        }
-    }
-
-    /// Prints a step of a transaction. Some steps matter only to scripts, and have no text.
-    pub fn progress(&self, text: Option<String>, json: &Value) {
-        match self.style {
-            Some(Style::Text | Style::Brief) => text.into_iter().for_each(say),
-            Some(Style::Json) => say_json(json),
             None => {}
         }
     }

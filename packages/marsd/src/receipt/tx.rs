@@ -11,8 +11,8 @@ use prost::Message;
 use serde_json::{Value, json};
 
 use crate::context::Context;
-use crate::output::Output;
 use crate::output::table::fields;
+use crate::output::{Output, OutputFormat, say};
 
 /// The JSON form used by clients of the SDK.
 pub fn json(tx: &Included) -> Value {
@@ -116,28 +116,23 @@ pub fn with_receipt(context: &Context, tx: &Included, receipt: Option<Output>) -
     shown.with_brief(&tx.txhash)
 }
 
-/// Names a transaction before it is sent, even with `--quiet`: the process may not live to name it afterwards.
+/// Names a transaction before it is sent, because the process may not live to name it afterwards.
 pub fn report_sent(context: &Context, txhash: &str) {
-    context
-        .printer
-        .progress(Some(format!("sent {txhash}")), &json!({"progress": "signed", "txhash": txhash}));
+    report(context, Some(format!("sent {txhash}")), &json!({"progress": "signed", "txhash": txhash}));
 }
 
 /// Like [`report_sent`], for a version with a higher fee.
 pub fn report_replacement(context: &Context, Replacement { txhash, replaces, fee, denom, .. }: &Replacement) {
     let offered = context.show_coin(denom, &fee.to_string());
     let fee = json!([{"denom": denom, "amount": fee}]);
-    context.printer.progress(
+    report(
+        context,
         Some(format!("the fee is too low; offering a fee of {offered} as {txhash}")),
         &json!({"progress": "fee_raised", "txhash": txhash, "replaces": replaces, "fee": fee}),
     );
 }
 
-/// Reports progress, unless `--quiet` is set.
 pub fn report_progress(context: &Context, progress: Progress) {
-    if context.globals.quiet {
-        return;
-    }
     let (text, json) = match progress {
         Progress::Signed(sent) => return report_sent(context, &sent.txhash()),
         Progress::Broadcast { txhash } => (None, json!({"progress": "broadcast", "txhash": txhash})),
@@ -154,5 +149,14 @@ pub fn report_progress(context: &Context, progress: Progress) {
             json!({"progress": "out_of_gas", "txhash": txhash, "gas_used": gas_used, "gas_limit": gas_limit}),
         ),
     };
-    context.printer.progress(text, &json);
+    report(context, text, &json);
+}
+
+/// Some steps matter only to scripts, and have no text.
+fn report(context: &Context, text: Option<String>, json: &Value) {
+    match context.globals.output {
+        _ if context.globals.quiet => {}
+        OutputFormat::Text => text.into_iter().for_each(say),
+        OutputFormat::Json => say(json),
+    }
 }

@@ -238,8 +238,10 @@ async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
 fn remember(context: &Context, sent: &Sent) {
     if let Err(error) = context.record.write(sent) {
         context.warn(format!(
-            "{} cannot be written: {error}; if this run does not learn its outcome, running it again could pay twice",
-            context.record.folder().display()
+            "{} cannot be written: {error}; if this run does not learn the outcome of {}, running it again could pay \
+             twice",
+            context.record.folder().display(),
+            sent.txhash()
         ));
     }
 }

@@ -54,10 +54,8 @@ fn mine_is_the_signers_latest_proposal() {
     mars.run("tx gov propose p.toml --from voter");
     mars.run("tx gov propose p.toml --from staker");
     says(&mars, 0, "tx gov vote mine yes --from voter --dry-run", &["your latest proposal is 2"]);
-    let said = says(&mars, 0, "tx gov vote mine yes --from voter --quiet", &[]);
-    let hash = said.lines().last().unwrap();
-    assert!(hash.len() == 64 && hash.chars().all(|c| c.is_ascii_hexdigit()), "{said}");
-    assert_eq!(said, format!("sent {hash}\n{hash}\n"));
+    let hash = says(&mars, 0, "tx gov vote mine yes --from voter --quiet", &[]);
+    assert!(hash.trim().len() == 64 && hash.trim().chars().all(|c| c.is_ascii_hexdigit()), "{hash}");
     assert_eq!(mars.run("query gov proposal 2")["tally"]["votes_for"], "2500000000000");
     says(&mars, 2, "tx gov queue yours --from voter", &["expected a proposal's id, or mine"]);
     chain.stop();

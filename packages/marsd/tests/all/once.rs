@@ -387,10 +387,7 @@ fn a_receipt_that_cannot_be_written_is_named_and_kept_for_the_retry() {
     let output = command.stdout(File::create("/dev/full").unwrap()).output().unwrap();
     let (said, retry) = (text(&output.stderr), chain.run(&pay(1)));
     let txhash = retry["txhash"].as_str().unwrap();
-    assert!(
-        said.starts_with(&format!("sent {txhash}\nerror: the chain has taken transaction {txhash}")),
-        "{said}"
-    );
+    assert!(said.starts_with(&format!("error: the chain has taken transaction {txhash}")), "{said}");
     assert_eq!((output.status.code(), chain.paid(1)), (Some(3), 1));
 }
 
