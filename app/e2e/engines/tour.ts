@@ -27,7 +27,11 @@ test("a mint ends with the focus on its receipt", async () => {
   await tab.press("Mint 12.5 USDM");
   await tab.press("Confirm");
   await tab.sees("You minted 12.5 USDM for 12.5 USDC");
-  await tab.until(() => document.querySelector("form .note.good")?.parentElement === document.activeElement);
+  await tab.until(
+    () =>
+      document.querySelector("form .tx-status > .note.good")?.closest("[tabindex]") ===
+      document.activeElement,
+  );
 });
 
 describe("an invoice's link", () => {
