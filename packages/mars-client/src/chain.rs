@@ -9,6 +9,7 @@ pub mod governance;
 pub mod health_check;
 pub(crate) mod history;
 mod lookup;
+mod memory;
 pub mod modules;
 mod pace;
 pub(crate) mod response;
@@ -19,7 +20,7 @@ mod transport;
 mod unpaid;
 mod validators;
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -33,22 +34,25 @@ use cosmrs::proto::cosmos::tx::v1beta1::{SimulateRequest, SimulateResponse};
 use cosmrs::proto::cosmos::vesting::v1beta1 as vesting;
 use cosmrs::proto::cosmwasm::wasm::v1 as wasm;
 use cosmrs::tendermint::Time;
+use futures_util::try_join;
 use mars_types::RefusalCode;
 use prost::{Message, Name};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use tokio::time::{Instant, sleep};
+use tokio::time::Instant;
 
 use self::delivery::Pending;
 pub use self::delivery::Standing;
 pub(crate) use self::delivery::Validity;
 use self::fee_market::Discovery;
 pub use self::lookup::Missing;
+use self::memory::Memory;
 use self::response::{AbciInfo, AbciQuery, AbciResponse, ConsensusState, NodeStatus};
 pub use self::response::{Attribute, BlockResponse, BlockResults, Event};
 use self::rpc::Responder;
-use self::transport::{Call, Transport, Verdict};
+pub use self::transport::together;
+use self::transport::{Call, Transport, Travel, Verdict};
 pub(crate) use self::unpaid::last_block;
 use crate::error::{Refused, UNEXPECTED_CONTRACT_RESPONSE};
 use crate::io::http;
@@ -57,6 +61,7 @@ use crate::{Error, Result};
 /// A small query that every chain has. Like all, it names the height of its state.
 const AUTH_PARAMS: &str = "/cosmos.auth.v1beta1.Query/Params";
 const SIMULATE: &str = "/cosmos.tx.v1beta1.Service/Simulate";
+const CODE: &str = "/cosmwasm.wasm.v1.Query/Code";
 const NO_SIMULATIONS: &str = "unknown query path: this node cannot simulate transactions; set grpc.enable or \
                               api.enable to true in its app.toml, or use another node";
 /// A simulation can take long if the transaction stores code.
@@ -68,11 +73,14 @@ const PAGE_SIZE: u64 = 100;
 
 /// A client for a chain. It repeats requests that fail for a temporary reason, and waits for a node that is behind
 /// a block that it has seen. Clones share the connections and that knowledge.
+///
+/// Queries that are awaited together, with [`together`] or `try_join!`, reach the node in batches.
 #[derive(Debug, Clone)]
 pub struct Chain {
     shared: Arc<Shared>,
     height: Option<u64>,
     is_impatient: bool,
+    memory: Option<Arc<Memory>>,
 }
 
 #[derive(Debug)]
@@ -179,7 +187,7 @@ impl Chain {
 
     fn over(transport: Transport) -> Self {
         let shared = Shared { transport, sent: Mutex::default(), fee_market: Mutex::default() };
-        Self { shared: Arc::new(shared), height: None, is_impatient: false }
+        Self { shared: Arc::new(shared), height: None, is_impatient: false, memory: None }
     }
 
     /// Queries the state after block `height` from now on.
@@ -203,10 +211,18 @@ impl Chain {
 
     /// The latest block whose state can be queried. The status can name one that is stored, but not executed yet.
     async fn executed_height(&self) -> Result<u64> {
-        match self.abci_query(AUTH_PARAMS, &[], None).await?.height {
+        match self.witness().await? {
             0 => Ok(self.call::<AbciInfo>("abci_info", json!({})).await?.response.last_block_height),
             height => Ok(height),
         }
+    }
+
+    /// The height of the latest state, or 0. It travels alone, so that a load balancer may give it to another node than
+    /// the queries beside it.
+    async fn witness(&self) -> Result<u64> {
+        let may_share = self.remembers() || self.shared.transport.height() == 0;
+        let call = Call { travel: Travel::Alone, may_share, ..query_call(AUTH_PARAMS, &[], 0) };
+        Ok(self.recall(call.key(), Box::pin(self.send_query(&call, 0))).await?.height)
     }
 
     /// The address of the node in use, as given. It may contain an API key; see [`http::redact`].
@@ -216,15 +232,7 @@ impl Chain {
 
     /// Queries the status of the node. Fails with `Unreachable`, or with `Protocol` if it is not CometBFT.
     pub async fn status(&self) -> Result<Status> {
-        let transport = &self.shared.transport;
-        let seen = transport.height();
-        let judge = |status: &Result<NodeStatus>| match status {
-            Ok(status) if status.sync_info.latest_block_height >= seen => Verdict::Accept,
-            _ => Verdict::Elsewhere,
-        };
-        let NodeStatus { node_info, sync_info } =
-            transport.call(&Call::new("status", json!({})), judge).await??;
-        transport.saw_height(sync_info.latest_block_height.saturating_sub(1));
+        let NodeStatus { node_info, sync_info } = self.node_status().await?;
         let time = Time::parse_from_rfc3339(&sync_info.latest_block_time);
         let block_time = time.map_err(|e| self.protocol(format!("invalid latest block time: {e}")))?;
         Ok(Status {
@@ -238,13 +246,26 @@ impl Chain {
         })
     }
 
+    async fn node_status(&self) -> Result<NodeStatus> {
+        let transport = &self.shared.transport;
+        let seen = transport.height();
+        let judge = |status: &Result<NodeStatus>| match status {
+            Ok(status) if status.sync_info.latest_block_height >= seen => Verdict::Accept,
+            _ => Verdict::Elsewhere,
+        };
+        let call = Call { may_share: self.remembers(), ..Call::new("status", json!({})) };
+        let ask = async {
+            let status = transport.call(&call, judge).await??;
+            transport.saw_height(status.sync_info.latest_block_height.saturating_sub(1));
+            Ok(status)
+        };
+        self.recall(call.key(), Box::pin(ask)).await
+    }
+
     /// The time of the block set by [`Chain::at`], or else of the latest, in seconds since 1970.
     pub async fn block_time(&self) -> Result<u64> {
-        if self.height.is_none() {
-            return Ok(self.status().await?.block_time);
-        }
-        let time = self.block(self.height).await?.block.header.time;
-        Ok(u64::try_from(time.unix_timestamp()).unwrap_or(0))
+        let Some(height) = self.height else { return Ok(self.status().await?.block_time) };
+        self.time_of(height).await
     }
 
     /// The name of the application that the node runs, such as `WasmApp` for stock wasmd.
@@ -258,7 +279,7 @@ impl Chain {
     }
 
     async fn app_info(&self, pointer: &str) -> Result<String> {
-        let info: Value = self.call("abci_info", json!({})).await?;
+        let info: Value = self.recall("abci_info".into(), self.call("abci_info", json!({}))).await?;
         Ok(info.pointer(pointer).and_then(Value::as_str).unwrap_or_default().into())
     }
 
@@ -286,19 +307,15 @@ impl Chain {
         path: &str,
         request: &Req,
     ) -> Result<Result<Res, Refused>> {
-        if self.height.is_none() && self.shared.transport.height() == 0 {
-            // Without a height to compare with, a load balancer's lagging node would go unnoticed.
-            self.abci_query(AUTH_PARAMS, &[], None).await?;
-        }
         let data = request.encode_to_vec();
         let start = Instant::now();
         let answer = loop {
-            let answer = self.abci_query(path, &data, self.height).await?;
+            let answer = self.abci_query(path, &data).await?;
             // A new chain can only respond after its first block.
             if !answer.log.contains("please wait for first block") || start.elapsed() > FIRST_BLOCK_TIMEOUT {
                 break answer;
             }
-            sleep(POLL_INTERVAL).await;
+            self.sleep(POLL_INTERVAL).await;
         };
         if answer.code != 0 {
             return Ok(Err(Refused { codespace: answer.codespace, code: answer.code, log: answer.log }));
@@ -309,14 +326,24 @@ impl Chain {
         }
     }
 
-    async fn abci_query(&self, path: &str, data: &[u8], at: Option<u64>) -> Result<AbciResponse> {
-        let at = at.map_or(Ok(0), check_height)?;
-        let params =
-            json!({ "path": path, "data": hex::encode(data), "height": at.to_string(), "prove": false });
-        let mut call = Call::new("abci_query", params);
-        if path == SIMULATE {
-            call.budget = SIMULATION_BUDGET;
-        }
+    async fn abci_query(&self, path: &str, data: &[u8]) -> Result<AbciResponse> {
+        let at = self.height.map_or(Ok(0), check_height)?;
+        let call = Call { may_share: self.remembers(), ..query_call(path, data, at) };
+        let ask = async {
+            // Without a height to compare with, a load balancer's lagging node would go unnoticed.
+            if at == 0 && self.shared.transport.height() == 0 {
+                let (latest, response) = try_join!(self.witness(), self.send_query(&call, at))?;
+                if !(1..latest).contains(&response.height) {
+                    return Ok(response);
+                }
+            }
+            self.send_query(&call, at).await
+        };
+        self.recall(call.key(), Box::pin(ask)).await
+    }
+
+    /// `at` is the call's height, or 0 for the latest.
+    async fn send_query(&self, call: &Call<'_>, at: u64) -> Result<AbciResponse> {
         let transport = &self.shared.transport;
         let seen = transport.height();
         // Some errors come without a height.
@@ -329,7 +356,7 @@ impl Chain {
             Ok(AbciQuery { response }) if !response.log.contains("failed to load state") => Verdict::Accept,
             _ => Verdict::Elsewhere,
         };
-        let AbciQuery { response } = transport.call(&call, judge).await??;
+        let AbciQuery { response } = transport.call(call, judge).await??;
         if at != 0 && ![0, at].contains(&response.height) {
             return Err(
                 self.protocol(format!("it returned the state of block {}, not {at}", response.height))
@@ -411,11 +438,9 @@ impl Chain {
         };
         let bank::QueryAllBalancesResponse { mut balances, pagination } =
             self.query("/cosmos.bank.v1beta1.Query/AllBalances", &request).await?;
-        for denom in next_page(pagination).map(|_| denoms()).unwrap_or_default() {
-            if balances.iter().all(|coin| coin.denom != denom) {
-                balances.push(self.balance(address, &denom).await?);
-            }
-        }
+        let mut others = BTreeSet::from_iter(next_page(pagination).map(|_| denoms()).unwrap_or_default());
+        others.retain(|denom| balances.iter().all(|coin| coin.denom != *denom));
+        balances.extend(together(others.iter().map(|denom| self.balance(address, denom))).await?);
         balances.retain(|coin| coin.amount != "0");
         balances.sort_by(|left, right| left.denom.cmp(&right.denom));
         Ok(balances)
@@ -540,7 +565,7 @@ impl Chain {
     /// Queries a stored code and its wasm.
     pub async fn code(&self, code_id: u64) -> Result<(wasm::CodeInfoResponse, Vec<u8>)> {
         let request = wasm::QueryCodeRequest { code_id };
-        let response: wasm::QueryCodeResponse = self.query("/cosmwasm.wasm.v1.Query/Code", &request).await?;
+        let response: wasm::QueryCodeResponse = self.query(CODE, &request).await?;
         let info = response.code_info.ok_or_else(|| Error::NotFound(format!("no code {code_id}")))?;
         Ok((info, response.data))
     }
@@ -594,7 +619,8 @@ impl Chain {
     pub(crate) async fn call<T: DeserializeOwned>(&self, method: &str, params: Value) -> Result<T> {
         let judge =
             |response: &Result<T>| if response.is_ok() { Verdict::Accept } else { Verdict::Elsewhere };
-        self.shared.transport.call(&Call::new(method, params), judge).await?
+        let call = Call { may_share: self.remembers(), ..Call::new(method, params) };
+        Box::pin(self.shared.transport.call(&call, judge)).await?
     }
 
     /// Calls a method about a block, which one node may not have yet and another no longer.
@@ -606,12 +632,23 @@ impl Chain {
             }
             _ => Verdict::Elsewhere,
         };
-        self.shared.transport.call(&Call::new(method, at_height(height)?), judge).await?
+        let call = Call { may_share: self.remembers(), ..Call::new(method, at_height(height)?) };
+        Box::pin(self.shared.transport.call(&call, judge)).await?
     }
 
     /// The error for a response that makes no sense.
     pub(crate) fn protocol(&self, reason: String) -> Error {
         Error::Protocol { node: http::redact(self.node()), reason }
+    }
+}
+
+fn query_call(path: &str, data: &[u8], at: u64) -> Call<'static> {
+    let params = json!({ "path": path, "data": hex::encode(data), "height": at.to_string(), "prove": false });
+    let call = Call::new("abci_query", params);
+    match path {
+        SIMULATE => Call { budget: SIMULATION_BUDGET, travel: Travel::Simulation, ..call },
+        CODE => Call { travel: Travel::Alone, ..call },
+        _ => call,
     }
 }
 

@@ -95,6 +95,12 @@ impl Mars {
         Ok(self.on(self.chain.pinned().await?))
     }
 
+    /// See [`Chain::remembering`].
+    #[must_use]
+    pub fn remembering(&self) -> Self {
+        self.on(self.chain.remembering())
+    }
+
     pub fn chain(&self) -> &Chain {
         &self.chain
     }

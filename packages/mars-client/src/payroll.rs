@@ -11,7 +11,7 @@ use cosmrs::proto::cosmos::bank::v1beta1::MsgSend;
 use cosmrs::proto::cosmos::tx::v1beta1::{TxBody, TxRaw};
 use cosmrs::proto::cosmwasm::wasm::v1::MsgExecuteContract;
 use prost::Message;
-use tokio::time::{Instant, sleep};
+use tokio::time::Instant;
 
 use crate::chain::search::Scan;
 use crate::chain::{Chain, Included};
@@ -147,7 +147,7 @@ pub async fn wait_for_turn(chain: &Chain, account: &str, next: u64, deadline: In
         if sequence(chain, account).await? >= next {
             return Ok(true);
         }
-        sleep(POLL_INTERVAL).await;
+        chain.sleep(POLL_INTERVAL).await;
     }
     Ok(false)
 }

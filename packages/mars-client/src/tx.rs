@@ -7,11 +7,12 @@ pub mod authz;
 mod bidding;
 mod gas;
 pub mod message;
+mod overdraft;
 mod sent;
+mod turn;
 pub mod wasm;
 
-use std::fs::{File, TryLockError};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
@@ -32,9 +33,9 @@ pub(crate) use self::bidding::Bidder;
 pub use self::bidding::{Bidding, Replacement, offered_fee};
 use self::gas::multiply;
 pub use self::sent::{Sent, Tip};
-use crate::chain::{Chain, Event, Included, Simulation, Validity};
+use self::turn::Turn;
+use crate::chain::{Account, Chain, Included, Simulation, Validity};
 use crate::error::Refused;
-use crate::io::atomic_file;
 use crate::keyring::{Key, PublicKey};
 use crate::network::GasPrice;
 use crate::{Error, Result};
@@ -56,8 +57,6 @@ const MULTISIG_GAS: u64 = 80_000;
 
 /// How often a transaction adopts another sequence, in simulation or after signing.
 const MAX_CORRECTIONS: usize = 3;
-
-const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// The gas limit of a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -95,6 +94,17 @@ pub struct TxOptions {
     pub gas: Gas,
     pub fee: FeeChoice,
     pub note: String,
+}
+
+impl TxOptions {
+    /// For a simulation that leaves the sender all its coins.
+    pub fn free() -> Self {
+        Self {
+            gas: Gas::Auto { adjustment: GAS_ADJUSTMENT },
+            fee: FeeChoice::Coins(vec![]),
+            note: String::new(),
+        }
+    }
 }
 
 /// Progress of a transaction.
@@ -137,6 +147,14 @@ struct AccountState {
     sequence: u64,
     /// The number of keys, if the chain knows the account as a multisig.
     members: Option<usize>,
+    /// Whether it can spend its whole balance: nothing vests, and it has no transaction in the mempool.
+    is_unencumbered: bool,
+}
+
+impl AccountState {
+    fn moved_to(self, sequence: u64) -> Self {
+        Self { sequence, is_unencumbered: self.is_unencumbered && sequence == self.sequence, ..self }
+    }
 }
 
 /// When a transaction that has not been included expires.
@@ -272,10 +290,10 @@ impl Signer {
         self.simulate_at(&mut account, body, Fee::default(), &|_| {}).await
     }
 
-    /// Simulates `messages` without a fee and returns their events.
-    pub(crate) async fn simulate_events(&self, messages: &[Any]) -> Result<Vec<Event>> {
-        let mut account = self.account.lock().await;
-        Ok(self.simulation_at(&mut account, body(messages, "", 0), Fee::default(), &|_| {}).await?.events)
+    /// The simulation that [`Signer::estimate`] makes with these options. A [remembering](Chain::remembering) client
+    /// asks for it once.
+    pub(crate) async fn trial(&self, messages: &[Any], options: &TxOptions) -> Result<Simulation> {
+        self.trial_at(&mut *self.account.lock().await, messages, options, &|_| {}).await
     }
 
     /// Sends `messages` and returns the transaction's hash once the node has accepted it.
@@ -296,10 +314,13 @@ impl Signer {
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<String> {
         let mut account = self.account.lock().await;
-        let _lock = match &self.lock_file {
-            Some(file) => Some(lock(file).await?),
+        let turn = match &self.lock_file {
+            Some(file) => Some(Turn::wait(file).await?),
             None => None,
         };
+        if turn.as_ref().and_then(Turn::next_sequence) > Some(self.account(&mut account).await?.sequence) {
+            self.chain.forget();
+        }
         let mut corrections = 0..MAX_CORRECTIONS;
         loop {
             let estimate = self.estimate_at(&mut account, messages, options, report).await?;
@@ -312,6 +333,9 @@ impl Signer {
             report(Progress::Signed(signed.clone()));
             let sent = self.broadcast_at(&mut account, signed, bidder).await;
             if !matches!(sent, Err(Error::NotIncluded { .. })) || corrections.next().is_none() {
+                if let Some((turn, at)) = turn.zip(*account) {
+                    turn.end(at.sequence);
+                }
                 return sent.inspect(|txhash| report(Progress::Broadcast { txhash: txhash.clone() }));
             }
         }
@@ -344,7 +368,7 @@ impl Signer {
     ) -> Result<Included> {
         let bidder = bidding.map(|bidding| Bidder { signer: self, bidding });
         let txhash = self.submit(messages, options, bidder, report).await.or_else(Error::into_pending)?;
-        let outcome = self.chain.follow(&txhash, bidder, limit).await?.success();
+        let outcome = self.follow(&txhash, bidding, limit).await?.success();
         let (txhash, gas_used, price) = match (outcome, options) {
             (
                 Err(Error::Failed { txhash, refused, gas_used, .. }),
@@ -360,7 +384,7 @@ impl Signer {
             note: options.note.clone(),
         };
         let txhash = self.submit(messages, &again, bidder, report).await.or_else(Error::into_pending)?;
-        self.chain.follow(&txhash, bidder, limit).await?.success()
+        self.follow(&txhash, bidding, limit).await?.success()
     }
 
     /// Like [`Chain::wait`], but replaces the transaction as far as `bidding` allows.
@@ -386,26 +410,17 @@ impl Signer {
                 return Ok(Estimate { gas_used: None, gas_limit, fee: options.fee.for_gas(gas_limit)? });
             }
         };
-        let body = body(messages, &options.note, 0);
-        let is_priced = matches!(options.fee, FeeChoice::AtPrice(_));
-        // Deducting the fee uses gas too, whatever its amount.
-        let simulation = match self
-            .simulation_at(account, body.clone(), self.paying(options.fee.for_gas(1)?), report)
-            .await
-        {
-            // An account can learn the cost before it has the coins.
-            Err(Error::Rejected(refused)) if is_priced && !refused.is_of_a_message() => {
-                self.simulation_at(account, body.clone(), self.paying(vec![]), report).await?
-            }
-            simulation => simulation?,
-        };
+        let simulation = self.trial_at(account, messages, options, report).await?;
         let signatures = if matches!(self.credentials, Credentials::Elsewhere) { MULTISIG_GAS } else { 0 };
         let gas_limit = gas::limit(&self.chain, &simulation, adjustment).await?.saturating_add(signatures);
         let estimate =
             Estimate { gas_used: Some(simulation.gas_used), gas_limit, fee: options.fee.for_gas(gas_limit)? };
         // Messages that need the coins of the fee would fail in a block, and cost it.
-        if is_priced
-            && estimate.fee.iter().any(|coin| String::from_utf8_lossy(&body).contains(&coin.denom))
+        let body = body(messages, &options.note, 0);
+        if let (FeeChoice::AtPrice(_), [fee], None) =
+            (&options.fee, estimate.fee.as_slice(), &self.fee_granter)
+            && String::from_utf8_lossy(&body).contains(&fee.denom)
+            && !(self.account(account).await?.is_unencumbered && self.affords(fee, &simulation).await?)
             && let Err(Error::Rejected(refused)) =
                 self.simulate_at(account, body, self.fee(&estimate), report).await
             && refused.is_of_a_message()
@@ -415,17 +430,56 @@ impl Signer {
         Ok(estimate)
     }
 
+    async fn trial_at(
+        &self,
+        account: &mut Option<AccountState>,
+        messages: &[Any],
+        options: &TxOptions,
+        report: &(dyn Fn(Progress) + Sync),
+    ) -> Result<Simulation> {
+        let body = body(messages, &options.note, 0);
+        let is_priced = matches!(options.fee, FeeChoice::AtPrice(_));
+        // Deducting the fee uses gas too, whatever its amount.
+        match self.simulation_at(account, body.clone(), self.paying(options.fee.for_gas(1)?), report).await {
+            // An account can learn the cost before it has the coins.
+            Err(Error::Rejected(refused)) if is_priced && !refused.is_of_a_message() => {
+                self.simulation_at(account, body, self.paying(vec![]), report).await
+            }
+            simulation => simulation,
+        }
+    }
+
+    /// Whether the sender's balance certainly pays both the fee and the simulated messages.
+    async fn affords(&self, fee: &Coin, simulation: &Simulation) -> Result<bool> {
+        let balance = self.chain.balance(self.address.as_ref(), &fee.denom).await?;
+        let [balance, fee_amount] = [&balance, fee].map(|coin| coin.amount.parse::<u128>().ok());
+        let left = balance.zip(fee_amount).and_then(|(balance, fee)| balance.checked_sub(fee));
+        Ok(left.is_some_and(|left| {
+            let left = cosmwasm_std::Coin::new(left, &fee.denom);
+            overdraft::is_covered(left, self.address.as_ref(), &simulation.events)
+        }))
+    }
+
     /// Only a simulation shows the sequence after the transactions in the mempool. It need not succeed for that.
     async fn learn_sequence(
         &self,
         account: &mut Option<AccountState>,
         report: &(dyn Fn(Progress) + Sync),
     ) -> Result<()> {
-        self.account(account).await?;
+        let known = self.account(account).await?;
         let (own, coin) = (self.address.as_ref(), Coin { denom: "nothing".into(), amount: "1".into() });
-        let probe = body(&[message::bank_send(own, own, vec![coin])], "", 0);
-        let _ = self.simulate_at(account, probe, Fee::default(), report).await;
+        let probe = async {
+            let body = body(&[message::bank_send(own, own, vec![coin])], "", 0);
+            let _ = self.simulate_at(account, body, Fee::default(), report).await;
+            Ok(account.unwrap_or(known).sequence)
+        };
+        let sequence = self.chain.recall(self.sequence_key(), probe).await?;
+        *account = Some(known.moved_to(sequence));
         Ok(())
+    }
+
+    fn sequence_key(&self) -> String {
+        format!("simulated sequence of {}", self.address)
     }
 
     async fn simulate_at(
@@ -457,7 +511,7 @@ impl Signer {
                 Err(Error::Rejected(refused)) if corrections.next().is_some() => {
                     correct(account, refused, report)?
                 }
-                other => return other,
+                other => return other.inspect(|_| self.chain.note(self.sequence_key(), at.sequence)),
             }
         }
     }
@@ -495,7 +549,7 @@ impl Signer {
         // Unless a node accepts the transaction, the next sequence is unknown.
         let at = account.take();
         let txhash = self.chain.deliver(signed.bytes.into(), Some(validity), bidder).await?;
-        *account = at.map(|at| AccountState { sequence: at.sequence.saturating_add(1), ..at });
+        *account = at.map(|at| at.moved_to(at.sequence.saturating_add(1)));
         Ok(txhash)
     }
 
@@ -523,8 +577,9 @@ impl Signer {
         })?;
         let multisig = key.as_ref().and_then(message::unpack::<LegacyAminoPubKey>);
         let members = multisig.map(|multisig| multisig.public_keys.len());
+        let Account { account_number, sequence, kind, .. } = account;
         let found =
-            AccountState { account_number: account.account_number, sequence: account.sequence, members };
+            AccountState { account_number, sequence, members, is_unencumbered: kind == "BaseAccount" };
         *cached = Some(found);
         Ok(found)
     }
@@ -612,22 +667,6 @@ fn auth_info(public_key: Option<Any>, members: Option<usize>, sequence: u64, fee
     AuthInfo { signer_infos: vec![signer], fee: Some(fee), ..Default::default() }.encode_to_vec()
 }
 
-/// Waits for the lock on `file`. It is released when the value is dropped or the process ends.
-async fn lock(file: &Path) -> Result<File> {
-    let failed = |e: std::io::Error| Error::Config(format!("lock file {}: {e}", file.display()));
-    if let Some(folder) = file.parent() {
-        atomic_file::private_folder(folder).map_err(failed)?;
-    }
-    let lock = File::options().create(true).append(true).open(file).map_err(failed)?;
-    loop {
-        match lock.try_lock() {
-            Ok(()) => return Ok(lock),
-            Err(TryLockError::WouldBlock) => tokio::time::sleep(LOCK_POLL_INTERVAL).await,
-            Err(TryLockError::Error(e)) => return Err(failed(e)),
-        }
-    }
-}
-
 /// The hash of a transaction: SHA-256 of its bytes in upper-case hexadecimal.
 pub fn hash(tx_bytes: &[u8]) -> String {
     hex::encode_upper(Sha256::digest(tx_bytes))
@@ -648,7 +687,7 @@ fn correct(
 ) -> Result<()> {
     match (refused.expected_sequence(), account.as_mut()) {
         (Some(expected), Some(known)) => {
-            known.sequence = expected;
+            *known = known.moved_to(expected);
             report(Progress::SequenceCorrected { expected });
             Ok(())
         }
@@ -684,7 +723,7 @@ mod tests {
             vec![coin("ucosm", "1234567")],
         );
         let fee = Fee { amount: vec![coin("ucosm", "2000")], gas_limit: 200_000, ..Default::default() };
-        let at = AccountState { account_number: 1, sequence: 0, members: None };
+        let at = AccountState { account_number: 1, sequence: 0, members: None, is_unencumbered: true };
         signer().sign(body(&[send], "", 0), fee, at).unwrap()
     }
 
@@ -759,7 +798,8 @@ mod tests {
     #[tokio::test]
     async fn only_a_sequence_mismatch_is_corrected() {
         let signer = signer();
-        *signer.account.lock().await = Some(AccountState { account_number: 1, sequence: 4, members: None });
+        *signer.account.lock().await =
+            Some(AccountState { account_number: 1, sequence: 4, members: None, is_unencumbered: true });
         let refused = |log: &str| Refused { codespace: "sdk".into(), code: 32, log: log.into() };
         let mut account = signer.account.lock().await;
         let mismatch = refused("account sequence mismatch, expected 9, got 4: incorrect account sequence");

@@ -5,6 +5,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use cosmwasm_std::{Decimal, Uint128};
+use futures_util::future::join;
 use mars_client::chain::{Chain, Included};
 use mars_client::coins::Lookup;
 use mars_client::keyring::Key;
@@ -23,6 +24,7 @@ use crate::tick::Call;
 const LIFETIME: Duration = Duration::from_secs(15);
 /// How long to wait if the chain neither includes a transaction nor reaches its last block.
 const WAIT: Duration = Duration::from_secs(45);
+const AUTO: Gas = Gas::Auto { adjustment: GAS_ADJUSTMENT };
 /// Factor for the next try after the chain refused a gas price.
 const RAISE: Decimal = Decimal::percent(150);
 /// For how long a raised gas price is paid before the usual one is tried again, seconds.
@@ -49,6 +51,8 @@ pub struct Budget<'a> {
 
 /// Messages that have been simulated, and the first offer for them.
 pub struct Estimate {
+    /// Remembers the sequence that the simulation has confirmed.
+    chain: Chain,
     messages: Vec<Any>,
     has_market: bool,
     price: Decimal,
@@ -136,19 +140,23 @@ impl Account {
         self.granter.as_ref().unwrap_or(&self.address).as_ref()
     }
 
-    /// The messages with which this account makes a call, with conversions between tokens and coins.
-    pub async fn messages(&self, mars: &Mars, call: &Call) -> Result<Vec<Any>> {
+    /// Simulates a call, with the conversions between tokens and coins that it needs.
+    pub async fn estimate(&self, mars: &Mars, call: &Call) -> Result<Estimate> {
+        let (chain, coins) = (&mars.chain().remembering(), mars.coins());
         // The oracle pays nobody, and reports should not wait for a simulation to show that.
         let is_report = |any| {
             message::unpack(any).is_some_and(|it: MsgExecuteContract| mars.name(&it.contract) == ORACLE)
         };
         let lookup = if call.messages.iter().all(is_report) { Lookup::Balances } else { Lookup::Payouts };
-        let signer = self.signer(mars.chain())?;
-        Ok(mars
-            .coins()
-            .prepare(&signer, self.granter.as_ref(), call.messages.clone(), lookup)
-            .await?
-            .messages)
+        let estimate = async {
+            let signer = self.signer(chain)?;
+            let mut tx = coins.fund(&signer, self.granter.as_ref(), call.messages.clone(), lookup).await?;
+            let price = self.bid.price(chain.market_gas_price(&self.bid.listed.denom).await?);
+            coins.follow_up(&signer, &mut tx, &self.options(AUTO, price)).await?;
+            self.offer(chain, tx.messages).await
+        };
+        let reads = join(coins.read_ahead(chain, self.address.as_ref()), chain.recent_times());
+        Box::pin(chain.reading_ahead(reads, estimate)).await
     }
 
     /// Returns to the usual gas price if a raised one has run out.
@@ -156,11 +164,10 @@ impl Account {
         self.bid.expire(now);
     }
 
-    /// Simulates messages.
-    pub async fn estimate(&self, chain: &Chain, messages: Vec<Any>) -> Result<Estimate> {
+    async fn offer(&self, chain: &Chain, messages: Vec<Any>) -> Result<Estimate> {
         let market = chain.market_gas_price(&self.bid.listed.denom).await?;
         let (price, gas, fee) = self.first_offer(chain, &messages, market).await?;
-        Ok(Estimate { messages, has_market: market.is_some(), price, gas, fee })
+        Ok(Estimate { chain: chain.clone(), messages, has_market: market.is_some(), price, gas, fee })
     }
 
     /// The gas price, the gas limit and the fee. An account that cannot pay the market's price offers the listed one,
@@ -189,7 +196,7 @@ impl Account {
 
     /// The gas limit and the fee.
     async fn cost(&self, chain: &Chain, messages: &[Any], price: Decimal) -> Result<(u64, Uint128)> {
-        let options = self.options(Gas::Auto { adjustment: GAS_ADJUSTMENT }, price);
+        let options = self.options(AUTO, price);
         let estimate = self.signer(chain)?.estimate(messages, &options).await?;
         let fee = estimate.fee.first().and_then(|coin| coin.amount.parse::<u128>().ok());
         Ok((estimate.gas_limit, Uint128::new(fee.unwrap_or(0))))
@@ -203,7 +210,6 @@ impl Account {
     /// Sends messages if their fee is within the job's part of `max_daily_spend`. Returns the transaction and its fee.
     pub async fn send(
         &mut self,
-        chain: &Chain,
         mut estimate: Estimate,
         job: Job,
         Budget { max_daily_spend, is_worth }: Budget<'_>,
@@ -219,9 +225,9 @@ impl Account {
         let reserve = |fee| recorded(spending.reserve(fee, job.spending_limit(max_daily_spend), &denom));
         let mut may_retry = true;
         loop {
-            let Estimate { messages, has_market, price, gas, fee } = estimate;
+            let Estimate { chain, messages, has_market, price, gas, fee } = estimate;
             // With a fixed limit, the signer pays only once, and only a fee that is reserved here.
-            let (signer, options) = (self.signer(chain)?, self.options(Gas::Exactly(gas), price));
+            let (signer, options) = (self.signer(&chain)?, self.options(Gas::Exactly(gas), price));
             reserve(fee)?;
             let offers = Mutex::new(Offers { first: fee, raised: vec![] });
             let approve = |replacement: &Replacement| {
@@ -252,7 +258,7 @@ impl Account {
                 }
                 outcome => return Ok((outcome?, fee)),
             }
-            estimate = self.estimate(chain, messages).await?;
+            estimate = self.offer(&chain.remembering(), messages).await?;
         }
     }
 

@@ -47,7 +47,7 @@ pub async fn check(shared: &Shared, tick: Tick<'_>, guard: &Account) -> Result<R
         let Some(guardian) = guardian else { return lost(format!("{sender} is not {name}'s guardian")) };
         sunset = sunset.min(guardian.sunset);
         let pause = tick.by(sender).call(contract, &json!({"pause": {"switch": switch}}), "")?;
-        match guard.estimate(tick.chain(), guard.messages(tick.mars, &pause).await?).await {
+        match guard.estimate(tick.mars, &pause).await {
             Ok(_) => {}
             // The call has reached the contract, where the switch is paused already.
             Err(Error::Rejected(refused)) if refused.refusal().is_some() => {}

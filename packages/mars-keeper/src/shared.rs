@@ -130,9 +130,8 @@ impl Shared {
 
     /// Simulates a call.
     pub async fn estimate(&self, account: &mut Account, call: &Call, now: u64) -> Result<Estimate> {
-        let mars = &self.watcher.mars;
         account.expire_bid(now);
-        account.estimate(mars.chain(), account.messages(mars, call).await?).await
+        account.estimate(&self.watcher.mars, call).await
     }
 
     /// Tells whether a call with this reward is worth a fee. One without a reward is a duty, at any fee.
@@ -160,9 +159,9 @@ impl Shared {
         estimate: Estimate,
         now: u64,
     ) -> Result<Planned> {
-        let (chain, metrics) = (self.watcher.mars.chain(), &self.watcher.metrics);
+        let metrics = &self.watcher.metrics;
         let budget = Budget { max_daily_spend: self.max_daily_spend, is_worth: &self.is_worth(call.reward) };
-        let sent = account.send(chain, estimate, job, budget, now).await;
+        let sent = account.send(estimate, job, budget, now).await;
         let result = match sent.as_ref().map_err(Error::kind) {
             Ok(_) => "done",
             Err(Kind::TimedOut) => "unknown",

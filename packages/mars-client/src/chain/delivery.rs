@@ -185,6 +185,7 @@ impl Chain {
         validity: Option<Validity>,
         bidder: Option<Bidder<'_>>,
     ) -> Result<String> {
+        self.stop_remembering();
         let mut pending = Pending::new(bytes, validity);
         pending.trouble = loop {
             match self.offer(&pending).await {
@@ -254,6 +255,7 @@ impl Chain {
         limit: Duration,
     ) -> Result<Included> {
         parse_hash(txhash)?;
+        self.stop_remembering();
         let sent = locked(&self.shared.sent).iter().rfind(|sent| sent.has_version(txhash)).cloned();
         let mut pending = sent.unwrap_or_else(|| Pending { txhash: txhash.into(), ..Pending::default() });
         let start = Instant::now();

@@ -4,6 +4,7 @@ use std::time::{Duration, Instant};
 
 use cosmrs::proto::cosmos::base::v1beta1::DecCoin;
 use cosmwasm_std::Decimal;
+use futures_util::future::join_all;
 use prost::Message;
 
 use super::Chain;
@@ -82,8 +83,9 @@ impl Chain {
         };
         // The Mars chain keeps no prices of past blocks.
         let latest = self.clone().at(None);
-        for market in markets {
-            let price = match latest.base_fee(market, denom).await {
+        let prices = join_all(markets.iter().map(|market| latest.base_fee(*market, denom))).await;
+        for (market, price) in markets.into_iter().zip(prices) {
+            let price = match price {
                 Err(Error::Rejected(refused)) if refused.is_unknown_query() => continue,
                 // The market does not take this coin.
                 Err(Error::Rejected(_) | Error::NotFound(_)) => return Ok(None),

@@ -28,10 +28,13 @@ impl Chain {
         status.height.saturating_add(at_pace(&self.recent_times().await, ahead))
     }
 
-    async fn recent_times(&self) -> Vec<Time> {
-        let recent = self.call::<Blockchain>("blockchain", json!({})).await;
-        let metas = recent.map(|recent| recent.block_metas).unwrap_or_default();
-        metas.iter().map(|meta| meta.header.time).collect()
+    /// The times of the latest blocks, newest first. Without them, the pace is assumed.
+    pub async fn recent_times(&self) -> Vec<Time> {
+        let ask = async {
+            let Blockchain { block_metas } = self.call("blockchain", json!({})).await?;
+            Ok(block_metas.iter().map(|meta| meta.header.time).collect())
+        };
+        self.recall("recent times".into(), ask).await.unwrap_or_default()
     }
 }
 

@@ -8,20 +8,20 @@ use serde::{Deserialize, Serialize};
 
 use crate::Refused;
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub(crate) struct NodeStatus {
     pub node_info: NodeInfo,
     pub sync_info: SyncInfo,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub(crate) struct NodeInfo {
     pub network: String,
     pub moniker: String,
     pub version: String,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub(crate) struct SyncInfo {
     #[serde(deserialize_with = "number")]
     pub latest_block_height: u64,
@@ -61,7 +61,7 @@ pub(crate) struct AbciQuery {
     pub response: AbciResponse,
 }
 
-#[derive(Default, Deserialize)]
+#[derive(Clone, Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct AbciResponse {
     pub code: u32,

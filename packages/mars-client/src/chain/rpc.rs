@@ -3,6 +3,7 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
+use rand::Rng;
 use reqwest::{Client, RequestBuilder, StatusCode, Url};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -12,6 +13,8 @@ use crate::{Error, Result};
 
 /// JSON-RPC's error code for unknown methods.
 pub const METHOD_NOT_FOUND: i64 = -32_601;
+/// Its code for a request that a server does not take in this form.
+const INVALID_REQUEST: i64 = -32_600;
 /// Error codes with which providers throttle inside a response.
 const RATE_LIMITED: [i64; 2] = [-32_005, 429];
 /// Enough for the largest block of CometBFT.
@@ -32,7 +35,7 @@ pub trait Responder: std::fmt::Debug + Send + Sync {
 }
 
 /// Errors of RPC calls.
-#[derive(Debug, thiserror::Error)]
+#[derive(Debug, Clone, thiserror::Error)]
 pub enum RpcError {
     /// The node is unreachable or did not respond in time.
     #[error("{0}")]
@@ -46,11 +49,14 @@ pub enum RpcError {
 }
 
 /// A request that got no response from the node itself.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Fault {
     pub kind: FaultKind,
     pub error: RpcError,
     pub retry_after: Option<Duration>,
+    /// The percentage of a full backoff to wait. It is random, so that clients do not return in step, and the same for
+    /// the calls of a batch, so that they do.
+    pub jitter: u32,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -69,7 +75,7 @@ pub(crate) enum FaultKind {
 
 impl Fault {
     pub fn new(kind: FaultKind, error: RpcError) -> Self {
-        Self { kind, error, retry_after: None }
+        Self { kind, error, retry_after: None, jitter: rand::thread_rng().gen_range(50..=100) }
     }
 }
 
@@ -114,17 +120,28 @@ impl RpcClient {
 
     /// Calls a method with named or listed parameters.
     pub async fn call<T: DeserializeOwned>(&self, method: &str, params: Value) -> Result<T, RpcError> {
-        self.attempt(method, &params, self.timeout).await.map_err(|fault| fault.error)?
+        let result = self.attempt(method, &params, self.timeout).await.map_err(|fault| fault.error)??;
+        read_result(method, &result)
     }
 
     /// Like [`RpcClient::call`], but tells faults on the way from the node's response, which is the inner result.
-    pub(crate) async fn attempt<T: DeserializeOwned>(
+    pub(crate) async fn attempt(&self, method: &str, params: &Value, timeout: Duration) -> Attempt {
+        let reply = self.post(&request(1, method, params), timeout).await?;
+        reply.judge(parse_response(reply.status, &reply.bytes))
+    }
+
+    /// Sends several calls in one request. None if the server does not take such a batch.
+    pub(crate) async fn attempt_batch(
         &self,
-        method: &str,
-        params: &Value,
+        calls: &[(&str, &Value)],
         timeout: Duration,
-    ) -> Result<Result<T, RpcError>, Fault> {
-        let body = json!({ "jsonrpc": "2.0", "id": 1, "method": method, "params": params });
+    ) -> Option<Vec<Attempt>> {
+        let requests = calls.iter().enumerate().map(|(id, (method, params))| request(id, method, params));
+        let attempts = self.post(&requests.collect(), timeout).await.and_then(|it| it.split(calls.len()));
+        attempts.unwrap_or_else(|fault| Some(vec![Err(fault); calls.len()]))
+    }
+
+    async fn post(&self, body: &Value, timeout: Duration) -> Result<Reply, Fault> {
         let request = self.http.post(self.url.clone()).header("content-type", "application/json");
         let response = request.timeout(timeout).body(body.to_string()).send().await.map_err(|error| {
             Fault::new(
@@ -135,16 +152,7 @@ impl RpcClient {
         let (status, retry_after) = (response.status(), http::retry_after(response.headers()));
         let bytes = http::body(response, MAX_RESPONSE_BYTES).await;
         let bytes = bytes.map_err(|reason| Fault::new(FaultKind::Lost, RpcError::Unreachable(reason)))?;
-        let invalid = |error| RpcError::Protocol(format!("invalid response to {method}: {error}"));
-        let error =
-            match parse_response(status, &bytes).and_then(|result| T::deserialize(result).map_err(invalid)) {
-                Ok(result) => return Ok(Ok(result)),
-                Err(error) => error,
-            };
-        match fault_kind(status, &error) {
-            Some(kind) => Err(Fault { kind, error, retry_after }),
-            None => Ok(Err(error)),
-        }
+        Ok(Reply { status, retry_after, bytes })
     }
 
     /// Downloads a file from a path next to the RPC.
@@ -176,6 +184,54 @@ impl RpcClient {
     }
 }
 
+/// The inner result is the node's response.
+pub(crate) type Attempt = Result<Result<Value, RpcError>, Fault>;
+
+/// What came back over HTTP.
+struct Reply {
+    status: StatusCode,
+    retry_after: Option<Duration>,
+    bytes: Vec<u8>,
+}
+
+impl Reply {
+    fn judge(&self, response: Result<Value, RpcError>) -> Attempt {
+        let Err(error) = response else { return Ok(response) };
+        match fault_kind(self.status, &error) {
+            Some(kind) => Err(Fault { retry_after: self.retry_after, ..Fault::new(kind, error) }),
+            None => Ok(Err(error)),
+        }
+    }
+
+    /// The responses to the calls of a batch, which can come in any order. None if the batch was refused.
+    fn split(&self, calls: usize) -> Result<Option<Vec<Attempt>>, Fault> {
+        let responses = serde_json::from_slice::<Vec<Value>>(&self.bytes).ok();
+        let Some(mut responses) = responses.filter(|_| self.status.is_success()) else {
+            return match self.judge(parse_response(self.status, &self.bytes)) {
+                Err(fault) if matches!(fault.kind, FaultKind::Throttled | FaultKind::Lost) => Err(fault),
+                _ => Ok(None),
+            };
+        };
+        let attempts = (0..calls).map(|id| {
+            let response = responses.iter_mut().find(|it| it.get("id").is_some_and(|its| *its == id))?;
+            match result_of(self.status, response.take()) {
+                Err(RpcError::Refused { code: INVALID_REQUEST, .. }) => None,
+                response => Some(self.judge(response)),
+            }
+        });
+        Ok(attempts.collect())
+    }
+}
+
+fn request(id: usize, method: &str, params: &Value) -> Value {
+    json!({ "jsonrpc": "2.0", "id": id, "method": method, "params": params })
+}
+
+pub(crate) fn read_result<T: DeserializeOwned>(method: &str, result: &Value) -> Result<T, RpcError> {
+    T::deserialize(result)
+        .map_err(|error| RpcError::Protocol(format!("invalid response to {method}: {error}")))
+}
+
 async fn exchange(request: RequestBuilder) -> Result<(StatusCode, Vec<u8>), RpcError> {
     let response = request.send().await.map_err(unreachable)?;
     let status = response.status();
@@ -186,11 +242,14 @@ async fn exchange(request: RequestBuilder) -> Result<(StatusCode, Vec<u8>), RpcE
 /// Extracts the result from a response. Errors have an HTTP error status too, but their content is more
 /// useful.
 fn parse_response(status: StatusCode, bytes: &[u8]) -> Result<Value, RpcError> {
-    let mut response: Value = match serde_json::from_slice(bytes) {
-        Ok(response) => response,
-        Err(_) if !status.is_success() => return Err(unexpected(status)),
-        Err(error) => return Err(RpcError::Protocol(format!("the response is not JSON: {error}"))),
-    };
+    match serde_json::from_slice(bytes) {
+        Ok(response) => result_of(status, response),
+        Err(_) if !status.is_success() => Err(unexpected(status)),
+        Err(error) => Err(RpcError::Protocol(format!("the response is not JSON: {error}"))),
+    }
+}
+
+fn result_of(status: StatusCode, mut response: Value) -> Result<Value, RpcError> {
     if let Some(error) = response.get("error").filter(|error| error.is_object()) {
         let text = |name: &str| match error.get(name) {
             Some(Value::String(text)) => text.clone(),

@@ -16,6 +16,8 @@ use cosmrs::proto::cosmos::base::v1beta1::Coin;
 use cosmrs::{AccountId, Any};
 use cosmwasm_std::Uint128;
 use cw20::BalanceResponse;
+use futures_util::future::join_all;
+use futures_util::{join, try_join};
 use mars_types::AssetUnchecked;
 use mars_types::token::{ExecuteMsg, QueryMsg};
 use serde_json::Value;
@@ -23,9 +25,9 @@ use serde_json::Value;
 pub use self::fee::Affordable;
 pub use self::funds::Funds;
 pub use self::price_limit::max_gas_price;
-use crate::chain::Chain;
+use crate::chain::{Chain, together};
 use crate::network::{Asset, Network};
-use crate::tx::{Signer, authz, message};
+use crate::tx::{Signer, TxOptions, authz, message};
 use crate::{Error, Result};
 
 /// Addresses of contracts are longer.
@@ -69,8 +71,9 @@ impl Pair<'_> {
     }
 
     async fn holding(self, chain: &Chain, account: &str) -> Result<Holding> {
-        let tokens = token_balance(chain, account, self.token).await?;
-        Ok(Holding { tokens, coins: coin_balance(chain, account, self.denom).await? })
+        let (tokens, coins) =
+            try_join!(token_balance(chain, account, self.token), coin_balance(chain, account, self.denom))?;
+        Ok(Holding { tokens, coins })
     }
 }
 
@@ -86,6 +89,8 @@ pub struct Prepared {
     pub messages: Vec<Any>,
     /// The signer's total spending in tokens and coins, by denom.
     spending: BTreeMap<String, Uint128>,
+    /// Whether [`Coins::follow_up`] still has to look for payees.
+    awaits_follow_up: bool,
 }
 
 /// The tokens of a network that are coins too.
@@ -153,13 +158,21 @@ impl<'a> Coins<'a> {
         if convert != Convert::AsNeeded || lookup == Lookup::Nothing {
             return Ok(convert == Convert::Always);
         }
-        for fee in &self.network.fees.fee_tokens {
-            let is_other = self.pair(&AssetUnchecked::native(&fee.denom)).is_none();
-            if is_other && !coin_balance(chain, account, &fee.denom).await?.is_zero() {
-                return Ok(false);
-            }
-        }
-        Ok(true)
+        let denoms = self.network.fees.fee_tokens.iter().map(|fee| &fee.denom);
+        let others = denoms.filter(|denom| self.pair(&AssetUnchecked::native(*denom)).is_none());
+        let balances = together(others.map(|denom| coin_balance(chain, account, denom))).await?;
+        Ok(balances.iter().all(Uint128::is_zero))
+    }
+
+    /// Reads what any transaction of this account needs before its simulation; see [`Chain::reading_ahead`].
+    pub async fn read_ahead(self, chain: &Chain, signer: &str) {
+        let fees =
+            self.network.fees.fee_tokens.iter().map(async |fee| {
+                join!(chain.balance(signer, &fee.denom), chain.quoted_gas_price(&fee.denom))
+            });
+        let (fees, holdings) =
+            (join_all(fees), join_all(self.pairs().map(|pair| pair.holding(chain, signer))));
+        let _ = join!(chain.status(), chain.account(signer), fees, holdings);
     }
 
     /// Adds the conversions that `messages` need, and those that let their payees spend what they receive.
@@ -167,6 +180,19 @@ impl<'a> Coins<'a> {
     /// With a `granter`, the messages are the granter's and are sent through its authz grant. Only what they lack
     /// is converted then, because a grant may not cover more.
     pub async fn prepare(
+        self,
+        signer: &Signer,
+        granter: Option<&AccountId>,
+        messages: Vec<Any>,
+        lookup: Lookup,
+    ) -> Result<Prepared> {
+        let mut tx = self.fund(signer, granter, messages, lookup).await?;
+        self.follow_up(signer, &mut tx, &TxOptions::free()).await?;
+        Ok(tx)
+    }
+
+    /// The first half of [`Coins::prepare`], which needs no simulation.
+    pub async fn fund(
         self,
         signer: &Signer,
         granter: Option<&AccountId>,
@@ -196,10 +222,18 @@ impl<'a> Coins<'a> {
             messages = vec![authz::exec(signer.address().as_ref(), messages)];
             spending.clear();
         }
-        if lookup == Lookup::Payouts && !converts_itself && self.convert()? != Convert::Never {
-            payouts::follow_up(self, signer, &mut messages).await?;
+        let awaits_follow_up =
+            lookup == Lookup::Payouts && !converts_itself && self.convert()? != Convert::Never;
+        Ok(Prepared { messages, spending, awaits_follow_up })
+    }
+
+    /// The second half, which finds the payees. With the options of the real transaction and a
+    /// [remembering](Chain::remembering) client, its simulation serves for the gas too.
+    pub async fn follow_up(self, signer: &Signer, tx: &mut Prepared, options: &TxOptions) -> Result<()> {
+        if std::mem::take(&mut tx.awaits_follow_up) {
+            payouts::follow_up(self, signer, options, &mut tx.messages).await?;
         }
-        Ok(Prepared { messages, spending })
+        Ok(())
     }
 
     fn convert(self) -> Result<Convert> {

@@ -4,12 +4,13 @@
 use std::collections::BTreeSet;
 
 use cosmrs::Any;
+use futures_util::try_join;
 use mars_types::token::ExecuteMsg;
 
 use super::top_ups::{TopUps, is_short};
 use super::{Coins, Lookup, Pair, coin_balance, is_key_address, token_balance};
-use crate::chain::Event;
-use crate::tx::{Signer, message};
+use crate::chain::{Event, together};
+use crate::tx::{Signer, TxOptions, message};
 use crate::{Error, Kind, Result};
 
 /// Max payees whose balances are read.
@@ -18,11 +19,16 @@ const MAX_PAYEES: usize = 100;
 const MAX_GAS: u64 = 25_000_000;
 
 /// Appends `to_coins` if the signer is paid, and `top_up` for accounts that have tokens and are short of coins.
-pub async fn follow_up(coins: Coins<'_>, signer: &Signer, messages: &mut Vec<Any>) -> Result<()> {
-    let events = match signer.simulate_events(messages).await {
+pub async fn follow_up(
+    coins: Coins<'_>,
+    signer: &Signer,
+    options: &TxOptions,
+    messages: &mut Vec<Any>,
+) -> Result<()> {
+    let events = match signer.trial(messages, options).await {
         // Fee estimation reports any rejection.
         Err(error) if error.kind() == Kind::Rejected => return Ok(()),
-        events => events?,
+        trial => trial?.events,
     };
     let (chain, own) = (signer.chain(), signer.address().as_ref());
     let converts_own = coins.converts_for(chain, own, Lookup::Balances).await?;
@@ -37,10 +43,10 @@ pub async fn follow_up(coins: Coins<'_>, signer: &Signer, messages: &mut Vec<Any
             && !messages.contains(&pair.lock(own, None)?)
             && !token_balance(chain, own, pair.token).await?.is_zero()
         {
-            top_up(coins, signer, pair, vec![own], messages).await?;
+            top_up(coins, signer, options, pair, vec![own], messages).await?;
         }
         let others = payees(pair, &events).filter(|payee| *payee != own && is_key_address(payee));
-        top_up(coins, signer, pair, others.take(MAX_PAYEES).collect(), messages).await?;
+        top_up(coins, signer, options, pair, others.take(MAX_PAYEES).collect(), messages).await?;
     }
     Ok(())
 }
@@ -49,24 +55,25 @@ pub async fn follow_up(coins: Coins<'_>, signer: &Signer, messages: &mut Vec<Any
 async fn top_up(
     coins: Coins<'_>,
     signer: &Signer,
+    options: &TxOptions,
     pair: Pair<'_>,
     accounts: Vec<&str>,
     messages: &mut Vec<Any>,
 ) -> Result<()> {
     let (chain, own) = (signer.chain(), signer.address().as_ref());
-    let mut wanted = Vec::new();
-    for account in accounts {
-        if coins.converts_for(chain, account, Lookup::Balances).await?
-            && is_short(coin_balance(chain, account, pair.denom).await?)
-        {
-            let top_up = ExecuteMsg::TopUp { account: account.into() };
-            wanted.push(message::execute(own, pair.token, &top_up, vec![])?);
-        }
-    }
+    let needs = |account| async move {
+        let converts = coins.converts_for(chain, account, Lookup::Balances);
+        let (converts, balance) = try_join!(converts, coin_balance(chain, account, pair.denom))?;
+        let top_up = ExecuteMsg::TopUp { account: account.into() };
+        (converts && is_short(balance))
+            .then(|| message::execute(own, pair.token, &top_up, vec![]))
+            .transpose()
+    };
+    let wanted = together(accounts.into_iter().map(needs)).await?.into_iter().flatten().collect();
     let mut top_ups = TopUps::after(messages.len(), wanted);
     while !top_ups.batch().is_empty() {
-        match signer.simulate(&[messages.as_slice(), top_ups.batch()].concat(), "").await {
-            Ok(gas) if gas <= MAX_GAS => break,
+        match signer.trial(&[messages.as_slice(), top_ups.batch()].concat(), options).await {
+            Ok(trial) if trial.gas_used <= MAX_GAS => break,
             Ok(_) => top_ups.shrink(),
             Err(Error::Rejected(refused)) => top_ups.reject(&refused.log),
             Err(error) => return Err(error),

@@ -12,11 +12,12 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
+use futures_util::FutureExt;
 use mars_types::Contract;
 
 pub use self::burn::is_burn_address;
 pub use self::walk::{in_messages, in_proposal};
-use crate::chain::{Chain, modules};
+use crate::chain::{Chain, modules, together};
 use crate::io::text::quoted;
 pub use crate::meaning::Role;
 use crate::network::Network;
@@ -156,8 +157,11 @@ impl<'a> Check<'a> {
     /// Fails with [`Error::Recipient`] for the first that is not accepted.
     pub async fn require_safe(&self, recipients: &[Recipient]) -> Result<Vec<Notice>> {
         let mut notices = vec![];
-        for recipient in recipients.iter().filter(|recipient| !self.is_gift(recipient)) {
-            let Some(risk) = self.risk(recipient).await? else {
+        let recipients = Vec::from_iter(recipients.iter().filter(|recipient| !self.is_gift(recipient)));
+        // A refusal that needs no node comes before the failed look-up of a later recipient.
+        let risks = recipients.iter().map(|recipient| self.risk(recipient).map(Ok::<_, Error>));
+        for (recipient, risk) in recipients.iter().zip(together(risks).await?) {
+            let Some(risk) = risk? else {
                 notices.extend(self.dao_account(recipient).map(|name| Notice::BelongsToDao(name.into())));
                 continue;
             };

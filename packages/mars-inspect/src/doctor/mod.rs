@@ -388,7 +388,7 @@ impl fmt::Display for Next {
 async fn next_block(chain: &Chain, height: u64) -> Result<Next, String> {
     let begin = tokio::time::Instant::now();
     while begin.elapsed() < NEXT_BLOCK_TIMEOUT {
-        tokio::time::sleep(Duration::from_millis(200)).await;
+        chain.sleep(Duration::from_millis(200)).await;
         let now = chain.status().await.map_err(|e| e.to_string())?.height;
         if now > height {
             return Ok(Next::Block { height: now, after: begin.elapsed() });

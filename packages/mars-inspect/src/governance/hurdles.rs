@@ -12,7 +12,6 @@ use mars_types::governance::{
     ConfigResponse, Params, QueryMsg, TimelockReason, TimelockResponse, WeightResponse,
 };
 use mars_types::voting::VotingPowerResponse;
-use tokio::time::sleep;
 
 use super::quorums;
 
@@ -93,7 +92,7 @@ pub async fn power(mars: &Mars, account: &str) -> Result<Uint128, Error> {
         if mars.chain().waits_for_txs().await? {
             break;
         }
-        sleep(POLL_INTERVAL).await;
+        mars.chain().sleep(POLL_INTERVAL).await;
     }
     Ok(staker.power)
 }

@@ -164,8 +164,8 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
         Command::Start(start) => start.run(&cli.globals).await,
         Command::App(app) => app.run(context()?).await,
         Command::Keys(keys) => keys.run(context()?),
-        Command::Query(query) => query.run(context()?).await,
-        Command::Invoice(invoice) => invoice.run(context()?).await,
+        Command::Query(query) => query.run(&context()?.remembering()).await,
+        Command::Invoice(invoice) => invoice.run(&context()?.remembering()).await,
         Command::Tx(tx) => once(*tx, &cli.matches, context()?).await,
         Command::Wasm(wasm) => wasm.run(),
         Command::Airdrop(airdrop) => airdrop.run(context()?).await,
@@ -174,9 +174,9 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
         Command::Deploy(deploy) => deploy.run(context()?).await,
         Command::Keeper(keeper) => keeper.run(context()?).await,
         Command::Dev(dev) => dev.run(context()?).await,
-        Command::Status => status::run(context()?).await,
-        Command::Doctor => doctor::run(context()?).await,
-        Command::Network(network) => network.run(context()?).await,
+        Command::Status => status::run(&context()?.remembering()).await,
+        Command::Doctor => doctor::run(&context()?.remembering()).await,
+        Command::Network(network) => network.run(&context()?.remembering()).await,
         Command::Explain(explain) => explain.run(),
         Command::Completions(completions) => completions.run(),
         Command::Man(man) => man.run(),
@@ -196,8 +196,10 @@ async fn once(tx: tx::Tx, matches: &ArgMatches, context: &Context) -> Outcome {
         {
             return Ok(shown);
         }
+        let (args, context) = (invocation.tx, &context.remembering());
+        return args.reading_ahead(context, Box::pin(tx.run(context))).await;
     }
-    tx.run(context).await
+    Box::pin(tx.run(&context.remembering())).await
 }
 
 /// A command that has skipped a part of its job shows its result, and then fails.

@@ -91,6 +91,11 @@ impl Context {
         Self { mars: self.mars.on(chain), ..self.clone() }
     }
 
+    /// The same command, which asks for nothing twice; see [`Chain::remembering`].
+    pub fn remembering(&self) -> Self {
+        self.on(self.chain().remembering())
+    }
+
     /// The same command, with all queries at one block.
     pub async fn pinned(&self) -> Result<Self> {
         Ok(self.on(self.chain().pinned().await?))
@@ -223,6 +228,7 @@ impl Context {
         asked.map_err(|e| Failure::config(format!("the question {question:?} cannot be shown: {e}")))?;
         let mut answer = String::new();
         io::stdin().read_line(&mut answer).map_err(|e| Failure::config(format!("standard input: {e}")))?;
+        self.chain().forget();
         if matches!(answer.trim(), "y" | "Y" | "yes") { Ok(()) } else { Err(Failure::Cancelled) }
     }
 }

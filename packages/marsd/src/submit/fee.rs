@@ -20,6 +20,8 @@ const FEE_GAS: Uint128 = Uint128::new(30_000);
 pub struct Choice {
     pub options: TxOptions,
     pub shortage: Option<Shortage>,
+    /// Whether the account can pay only the listed price.
+    pub is_below_market: bool,
 }
 
 /// The messages leave too little for the only fee that the account can pay.
@@ -85,7 +87,6 @@ impl TxFlags {
 
 pub struct Fees<'a> {
     pub context: &'a Context,
-
     pub flags: &'a TxFlags,
     pub signer: &'a Signer,
     pub tx: &'a Prepared,
@@ -100,7 +101,11 @@ impl Fees<'_> {
         let prices = match &given.fee {
             FeeChoice::Coins(_) if is_offline || self.flags.fee_granter.is_some() => vec![],
             FeeChoice::Coins(fees) => {
-                return Ok(Choice { shortage: self.shortage(fees).await?, options: given });
+                return Ok(Choice {
+                    shortage: self.shortage(fees).await?,
+                    options: given,
+                    is_below_market: false,
+                });
             }
             FeeChoice::AtPrice(price) if self.flags.gas_prices.is_some() => vec![price.clone()],
             FeeChoice::AtPrice(_) => coins.gas_prices()?,
@@ -108,6 +113,7 @@ impl Fees<'_> {
         let at = |price: &GasPrice, shortage| Choice {
             options: TxOptions { fee: FeeChoice::AtPrice(price.clone()), ..given.clone() },
             shortage,
+            is_below_market: false,
         };
         let mut short = None;
         let mut lower = vec![];
@@ -129,19 +135,14 @@ impl Fees<'_> {
         for price in lower {
             let (verdict, fee) = self.try_price(price, &given).await?;
             if verdict == Affordable::Yes {
-                self.context.warn(format!(
-                    "too little is left for the current gas price, so this offers the listed {}{} \
-                     and may have to wait",
-                    price.amount, price.denom
-                ));
-                return Ok(at(price, None));
+                return Ok(Choice { is_below_market: true, ..at(price, None) });
             }
             if let Affordable::NotBoth { spendable } = verdict {
                 short.get_or_insert_with(|| at(price, Some(Shortage { fee: coin(price, fee), spendable })));
             }
         }
         let first = prices.first().map(|price| at(price, None));
-        Ok(short.or(first).unwrap_or(Choice { options: given, shortage: None }))
+        Ok(short.or(first).unwrap_or(Choice { options: given, shortage: None, is_below_market: false }))
     }
 
     async fn shortage(&self, fees: &[Coin]) -> Result<Option<Shortage>, Failure> {
@@ -161,7 +162,7 @@ impl Fees<'_> {
         options: &TxOptions,
     ) -> Result<(Affordable, Uint128), Failure> {
         if self.flags.fee_granter.is_some() {
-            let fee = price.times(self.gas_limit(options).await?)?;
+            let fee = self.estimated_fee(price, options).await?;
             return Ok((self.is_granted(coin(price, fee), options).await?, fee));
         }
         for (gas, decisive) in [(AMPLE_GAS, Affordable::Yes), (1, Affordable::No)] {
@@ -170,8 +171,18 @@ impl Fees<'_> {
                 return Ok((decisive, fee));
             }
         }
-        let fee = price.times(self.gas_limit(options).await?)?;
+        let fee = self.estimated_fee(price, options).await?;
         Ok((self.affords(&price.denom, fee).await?, fee))
+    }
+
+    async fn estimated_fee(&self, price: &GasPrice, options: &TxOptions) -> Result<Uint128, Failure> {
+        let priced = TxOptions { fee: FeeChoice::AtPrice(price.clone()), ..options.clone() };
+        let gas = match self.signer.estimate(&self.tx.messages, &priced).await {
+            // The messages may need the coins of the fee.
+            Err(error) if error.kind() == Kind::Rejected => self.gas_limit(options).await?,
+            estimate => estimate?.gas_limit,
+        };
+        Ok(price.times(gas)?)
     }
 
     async fn affords(&self, denom: &str, fee: Uint128) -> Result<Affordable, Failure> {

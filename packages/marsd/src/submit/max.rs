@@ -5,7 +5,7 @@ use mars_client::coins::Lookup;
 use mars_client::network::amount::Amount;
 use mars_types::AssetUnchecked;
 
-use super::fee::{Fees, Shortage};
+use super::fee::Shortage;
 use super::flags::{TxArgs, TxFlags};
 use super::{Draft, submit};
 use crate::context::Context;
@@ -41,10 +41,8 @@ pub async fn submit_spending(
     let balance = coins.balance(context.chain(), args.sender(context)?.as_ref(), &(&asset).into()).await?;
     let whole = draft(&text(balance)?).await?;
     let signer = &args.estimator(context, &flags.chain_id(context).await?)?;
-    let tx = &coins
-        .prepare(signer, args.granter(context)?.as_ref(), whole.messages.clone(), flags.lookup())
-        .await?;
-    let choice = Fees { context, flags, signer, tx }.choose().await?;
+    let (_, choice) =
+        flags.choose(context, signer, args.granter(context)?.as_ref(), whole.messages.clone()).await?;
     let Some(Shortage { fee, spendable }) = choice.shortage else {
         return submit(context, args, whole).await;
     };

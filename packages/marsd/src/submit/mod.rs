@@ -74,6 +74,17 @@ impl TxArgs {
         }
     }
 
+    /// Runs a part of the command, and meanwhile reads what its transaction will need.
+    pub async fn reading_ahead<T>(&self, context: &Context, job: impl Future<Output = T>) -> T {
+        match self.signer(context) {
+            Ok(signer) if self.flags.lookup() != Lookup::Nothing => {
+                let reads = Box::pin(context.coins().read_ahead(context.chain(), signer.as_ref()));
+                context.chain().reading_ahead(reads, job).await
+            }
+            _ => job.await,
+        }
+    }
+
     fn needs_confirmation(&self, context: &Context) -> Result<bool, Failure> {
         Ok(!self.flags.yes && context.keyring()?.backend() == Backend::File)
     }
@@ -169,7 +180,8 @@ impl Terms {
 pub async fn submit(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
     let messages = draft.messages.clone();
     context.notify(&draft.notices);
-    match send(context, args, draft).await {
+    let context = &context.remembering();
+    match args.reading_ahead(context, Box::pin(send(context, args, draft))).await {
         Err(failure) => Err(outdated::explain(context, &messages, failure).await),
         sent => sent,
     }
@@ -206,7 +218,7 @@ async fn send(context: &Context, args: &TxArgs, draft: Draft) -> Outcome {
         context.printer.before_asking(preview.text());
         context.confirm("Sign and send?", false)?;
         // The answer may have taken longer than a deadline allows.
-        estimator.estimate(&messages, &options).await?;
+        args.reading_ahead(context, estimator.estimate(&messages, &options)).await?;
         // The fee and its limit stay as they were confirmed.
         options.gas = Gas::Exactly(estimate.gas_limit);
     }

@@ -162,8 +162,8 @@ fn nodes_and_keepers_get_the_fee_coins_and_urgent_payers_of_the_chain_file() {
     ] {
         assert!(validator.contains(&line) && public.contains(&line), "{line}: {validator}");
     }
-    assert!(validator.contains("pruning = \"custom\"") && !validator.contains("api.enable"));
-    assert!(public.contains("pruning = \"default\"") && public.contains("api.enable = true"));
+    assert!(validator.contains("pruning-keep-recent = \"1000\"") && !validator.contains("api.enable"));
+    assert!(public.contains("pruning-keep-recent = \"6000000\"") && public.contains("api.enable = true"));
     assert_eq!(launch.read("my node/config/genesis.json"), launch.read("genesis.json"));
 
     fs::create_dir_all(launch.path("my node/data/blockstore.db")).unwrap();

@@ -30,6 +30,7 @@ impl Chain {
     /// # Errors
     /// If the nodes did not answer. Asking again may tell more.
     pub async fn standing(&self, sent: &Sent, replaced: &[String]) -> Result<Standing> {
+        self.stop_remembering();
         let mut pending = Pending::earlier(sent, replaced)?;
         let found = match self.indexed(&pending.txhash, Verdict::Elsewhere).await {
             Ok(Some(found)) if found.used_its_sequence() => Ok(Some(found)),
@@ -58,6 +59,7 @@ impl Chain {
     /// # Errors
     /// One of the kind `TimedOut` if no node has taken it. An earlier copy can still be included.
     pub async fn send_again(&self, sent: &Sent, replaced: &[String]) -> Result<()> {
+        self.stop_remembering();
         let mut pending = Pending::earlier(sent, replaced)?;
         let is_accepted = self.resend(&mut pending).await;
         self.remember(pending.clone());

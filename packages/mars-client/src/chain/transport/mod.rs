@@ -1,19 +1,22 @@
 //! Sends each call to the best of a chain's nodes, and repeats it if that node fails or lags.
 
+mod line;
 mod node;
+#[cfg(test)]
+mod tests;
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use futures_util::StreamExt;
 use futures_util::future::join_all;
 use futures_util::stream::FuturesUnordered;
-use rand::Rng;
+use futures_util::{StreamExt, TryStreamExt, stream};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use tokio::time::{Instant, sleep, timeout};
 
+use self::line::{BATCH, Line, OPEN_REQUESTS};
 use self::node::{Link, Node};
 use crate::chain::rpc::{Fault, FaultKind, Responder, RpcClient};
 use crate::{Error, Result};
@@ -46,18 +49,52 @@ pub(crate) struct Transport {
     height: AtomicU64,
 }
 
+#[derive(Clone)]
 pub(crate) struct Call<'a> {
     pub method: &'a str,
     pub params: Value,
     pub budget: Duration,
     /// Whether to try again after a node may have received the call.
     pub repeat_if_lost: bool,
+    pub travel: Travel,
+    /// Whether the answer to an equal call that is already on its way will do.
+    pub may_share: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Travel {
+    Batched,
+    /// In a request of its own.
+    Alone,
+    /// Alone, and within the proxy's limit for simulations.
+    Simulation,
+    /// Alone, and without waiting for other requests.
+    AtOnce,
 }
 
 impl<'a> Call<'a> {
     pub fn new(method: &'a str, params: Value) -> Self {
-        Self { method, params, budget: BUDGET, repeat_if_lost: true }
+        let travel = match method {
+            "broadcast_tx_sync" => Travel::AtOnce,
+            // Their responses can be large, and the proxy slows a response down after its first megabyte.
+            "tx_search" | "block_search" | "block" | "block_results" | "genesis_chunked" => Travel::Alone,
+            _ => Travel::Batched,
+        };
+        Self { method, params, budget: BUDGET, repeat_if_lost: true, travel, may_share: false }
     }
+
+    /// The same for equal calls.
+    pub fn key(&self) -> String {
+        format!("{} {}", self.method, self.params)
+    }
+}
+
+/// Awaits a list of reads together, so that they share batches. The results keep their order, and the error is that of
+/// the first read that failed. For a few reads of different types, use `try_join!`.
+pub fn together<T, E, F: Future<Output = Result<T, E>>>(
+    reads: impl IntoIterator<Item = F>,
+) -> impl Future<Output = Result<Vec<T>, E>> {
+    stream::iter(Vec::from_iter(reads)).buffered(BATCH * OPEN_REQUESTS).try_collect()
 }
 
 /// What a caller makes of a node's response. If no node has a better one, it gets the last.
@@ -112,7 +149,7 @@ impl Transport {
         let mut error = Error::Config("there is no address of a node".into());
         for address in addresses {
             match RpcClient::sharing(address, BUDGET, nodes.iter().filter_map(Node::rpc)) {
-                Ok(rpc) => nodes.push(Node::new(address, Link::Http(rpc), chain_id)),
+                Ok(rpc) => nodes.push(Node::new(address, Link::Http(Line::new(rpc)), chain_id)),
                 Err(invalid) => error = invalid,
             }
         }
@@ -155,8 +192,10 @@ impl Transport {
         judge: impl Fn(&Result<T>) -> Verdict,
     ) -> Result<Result<T>, Unanswered> {
         self.survey().await;
+        let mut call = call.clone();
+        let budget = call.budget;
         let start = Instant::now();
-        let left = || call.budget.saturating_sub(start.elapsed());
+        let left = || budget.saturating_sub(start.elapsed());
         let mut all: Vec<_> =
             self.nodes().map(|node| Attempts { node, made: 0, faults: 0, last_fault: None }).collect();
         let mut looks = self.others.len() + EXTRA_LOOKS;
@@ -164,14 +203,20 @@ impl Transport {
         loop {
             let open = all.iter_mut().filter(|at| at.may_repeat() && at.node.rest() < left());
             let Some(at) = open.min_by_key(|at| at.node.rank(at.made)) else { break };
-            let delay = at.last_fault.take().map(|_| backoff(at.faults + 1, MAX_BACKOFF));
+            let delay = at.last_fault.take().map(|it| backoff(at.faults + 1, MAX_BACKOFF) * it.jitter / 100);
             pause(at.node.rest().max(delay.unwrap_or_default())).await;
             at.made += 1;
             let limit = FIRST_TIMEOUT.saturating_mul(3u32.saturating_pow(at.faults)).min(left());
-            let response = match at.node.call(call, limit).await {
+            let attempt = at.node.call(&call, limit).await;
+            call.may_share = false;
+            let response = match attempt {
                 Ok(response) => response,
                 Err(fault) => {
                     maybe_received |= matches!(fault.kind, FaultKind::Lost | FaultKind::Garbled);
+                    // Its batch may have been too slow or too large, or a gateway may fail at one of the other calls.
+                    if maybe_received && call.travel == Travel::Batched {
+                        call.travel = Travel::Alone;
+                    }
                     at.faults += 1;
                     at.last_fault = Some(fault);
                     if maybe_received && !call.repeat_if_lost {
@@ -203,14 +248,15 @@ impl Transport {
         join_all(calls).await.into_iter().flatten().collect()
     }
 
-    /// Finds out which node is furthest ahead, unless that was done recently.
+    /// Finds out which node is furthest ahead, unless that was done recently. Calls that arrive during the first survey
+    /// take part in it, and share its requests.
     async fn survey(&self) {
         {
             let mut surveyed = locked(&self.surveyed);
             if self.others.is_empty() || surveyed.is_some_and(|time| time.elapsed() < SURVEY_PERIOD) {
                 return;
             }
-            *surveyed = Some(Instant::now());
+            *surveyed = surveyed.map(|_| Instant::now());
         }
         let mut probes: FuturesUnordered<_> =
             self.nodes().filter(|node| node.rest().is_zero()).map(Node::probe).collect();
@@ -218,6 +264,7 @@ impl Transport {
         // A node that is too slow keeps its former height, and so falls behind.
         let _ = timeout(SURVEY_GRACE, probes.count()).await;
         self.saw_height(self.nodes().filter_map(Node::height).max().unwrap_or(0).saturating_sub(1));
+        *locked(&self.surveyed) = Some(Instant::now());
     }
 }
 
@@ -233,10 +280,8 @@ fn failure(all: Vec<Attempts<'_>>) -> Error {
     }
 }
 
-/// Doubles with each step, and is partly random, so that clients do not return in step.
 fn backoff(step: u32, max: Duration) -> Duration {
-    let full = Duration::from_millis(25).saturating_mul(2u32.saturating_pow(step)).min(max);
-    rand::thread_rng().gen_range(full / 2..=full)
+    Duration::from_millis(25).saturating_mul(2u32.saturating_pow(step)).min(max)
 }
 
 /// Unlike `sleep`, does not round zero up to a millisecond.

@@ -8,9 +8,10 @@ use serde::de::DeserializeOwned;
 use serde_json::json;
 use tokio::time::Instant;
 
+use super::line::Line;
 use super::{Call, locked};
 use crate::chain::response::NodeStatus;
-use crate::chain::rpc::{Fault, FaultKind, METHOD_NOT_FOUND, Responder, RpcClient, RpcError};
+use crate::chain::rpc::{Fault, FaultKind, METHOD_NOT_FOUND, Responder, RpcClient, RpcError, read_result};
 use crate::io::http::redact;
 use crate::{Error, Result};
 
@@ -31,7 +32,7 @@ const NOT_FOUND: [&str; 4] = [
 /// How calls reach a node.
 #[derive(Debug)]
 pub(super) enum Link {
-    Http(RpcClient),
+    Http(Arc<Line>),
     InProcess(Arc<dyn Responder>),
 }
 
@@ -60,7 +61,7 @@ impl Node {
 
     pub fn rpc(&self) -> Option<&RpcClient> {
         match &self.link {
-            Link::Http(rpc) => Some(rpc),
+            Link::Http(line) => Some(&line.rpc),
             Link::InProcess(_) => None,
         }
     }
@@ -92,7 +93,8 @@ impl Node {
     /// Checks its chain and notes its height.
     pub async fn probe(&self) -> Result<(), Fault> {
         let denied = |reason| Fault::new(FaultKind::Denied, RpcError::Protocol(reason));
-        let status = self.attempt(&Call::new("status", json!({})), PROBE_TIMEOUT).await?;
+        let call = Call { may_share: true, ..Call::new("status", json!({})) };
+        let status = self.attempt(&call, PROBE_TIMEOUT).await?;
         let height = match (status, &self.chain_id) {
             (Ok(NodeStatus { node_info, .. }), Some(expected)) if node_info.network != *expected => {
                 Err(denied(format!("it runs chain {:?}, not {expected:?}", node_info.network)))
@@ -125,10 +127,15 @@ impl Node {
         limit: Duration,
     ) -> Result<Result<T, RpcError>, Fault> {
         let response = match &self.link {
-            Link::Http(rpc) => rpc.attempt(call.method, &call.params, limit).await,
-            Link::InProcess(node) => Ok(node.respond(call.method, &call.params).and_then(|result| {
-                T::deserialize(result).map_err(|error| RpcError::Protocol(error.to_string()))
-            })),
+            Link::Http(line) => line.attempt(call, limit).await.and_then(|response| match response {
+                Ok(result) => read_result(call.method, &result)
+                    .map(Ok)
+                    .map_err(|error| Fault::new(FaultKind::Garbled, error)),
+                Err(error) => Ok(Err(error)),
+            }),
+            Link::InProcess(node) => {
+                Ok(node.respond(call.method, &call.params).and_then(|it| read_result(call.method, &it)))
+            }
         };
         let (mut state, now) = (locked(&self.state), Instant::now());
         match &response {

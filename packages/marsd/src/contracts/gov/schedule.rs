@@ -8,7 +8,7 @@ use mars_format::figures::{grouped, span, utc};
 use mars_inspect::governance::standing::step_command;
 use mars_types::governance::{ProposalResponse, Status, TIMELOCK_BLOCKS};
 use mars_types::{Refusal, RefusalCode};
-use tokio::time::{Instant, sleep};
+use tokio::time::Instant;
 
 use crate::context::Context;
 use crate::failure::Failure;
@@ -96,7 +96,7 @@ impl Step {
                     "{when}, but the chain's time does not advance; is it producing blocks?"
                 ));
             }
-            sleep(Duration::from_secs(left.clamp(1, 5))).await;
+            context.chain().sleep(Duration::from_secs(left.clamp(1, 5))).await;
         }
     }
 

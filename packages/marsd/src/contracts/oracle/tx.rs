@@ -191,6 +191,7 @@ impl Feed {
                 () = &mut stop => return Ok(Output::nothing()),
                 outcome = async {
                     interval.tick().await;
+                    context.chain().forget();
                     self.report_once(context, &oracle, &signers, &quotes).await
                 } => outcome,
             };
@@ -313,7 +314,7 @@ async fn report_time(context: &Context) -> Result<u64, Failure> {
     {
         return Ok(now);
     }
-    tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+    context.chain().sleep(std::time::Duration::from_secs(1)).await;
     Ok(context.now().await?)
 }
 

@@ -91,6 +91,29 @@ fn a_node_keeps_the_settings_that_nobody_asked_to_change() {
 }
 
 #[test]
+fn a_public_node_with_data_keeps_more_states_but_never_fewer() {
+    let launch = collected(json!({}));
+    launch.configure_node(&[]);
+    fs::create_dir_all(launch.path("my node/data/blockstore.db")).unwrap();
+    for (pruning, states, is_raised) in [
+        ("default", 0, true),
+        // Only a custom strategy reads the number.
+        ("everything", 9_000_000, true),
+        ("custom", 1_000, true),
+        ("custom", 9_000_000, false),
+        ("nothing", 0, false),
+    ] {
+        let settings = format!("pruning = \"{pruning}\"\npruning-keep-recent = \"{states}\"\n");
+        fs::write(launch.path("my node/config/app.toml"), &settings).unwrap();
+        let output = launch.configure_node(&["--proxied"]);
+        let raised = "pruning = \"custom\"\npruning-keep-recent = \"6000000\"";
+        assert_eq!(output.contains(raised), is_raised, "{settings}{output}");
+        assert_eq!(output.contains("pruning"), is_raised, "{settings}{output}");
+        assert!(output.contains("min-retain-blocks = 0"), "{settings}{output}");
+    }
+}
+
+#[test]
 fn the_address_of_a_validator_is_not_published() {
     let launch = Launch::with(json!({"sentries": [peer("a", "sentry.example.org:26656")]}));
     for (memo, reason) in [
