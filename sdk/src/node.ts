@@ -71,13 +71,21 @@ export async function latestBlock(rpc: Rpc): Promise<{ chainId: string; height: 
 }
 
 /** The time of a block made now, in whole seconds. The newest block of an idle chain can be much older. */
-export async function nextTime(rpc: Rpc, network: Network): Promise<number> {
+export const nextTime = (rpc: Rpc, network: Network): Promise<number> =>
+  timeAfter(rpc, network, () => latestBlock(rpc));
+
+/** `nextTime`, for a caller that asks for the newest block anyway. */
+export async function timeAfter(
+  rpc: Rpc,
+  network: Network,
+  newest: () => Promise<{ time: number }>,
+): Promise<number> {
   // A chain with developer controls has a clock of its own. A proxy may block the method in any way.
   const info =
     network.file.network_type === "devnet" &&
     (await rpc.call<{ next_time: string }>("dev_nodeInfo").catch(() => undefined));
   if (info) return Math.floor(Date.parse(info.next_time) / 1000);
-  return Math.floor(Math.max((await latestBlock(rpc)).time, Date.now() / 1000));
+  return Math.floor(Math.max((await newest()).time, Date.now() / 1000));
 }
 
 /** Undefined if the node responds with an error. A node that cannot be reached is still a failure. */

@@ -6,7 +6,8 @@ import { followBidding } from "../signing/bidding.js";
 import { NotSent, OutcomeUnknown, TransactionFailed } from "../signing/errors.js";
 import { broadcast, type Included, type Pending } from "../signing/follow.js";
 import { VALID_FOR } from "../signing/plan.js";
-import { checkChain, type Sender, type SendOptions } from "../signing/sender.js";
+import type { Sender, SendOptions } from "../signing/sender.js";
+import { checkChain } from "../signing/snapshot.js";
 import { messagesFor, type Payment, type Terms, termsOf } from "./payment.js";
 import { type Attempt, Records } from "./records.js";
 import { checkStore, type PayoutStore } from "./store.js";
@@ -190,7 +191,7 @@ class Payout {
     // The call that stored it may not have seen its write completed.
     await records.begin(number, this.terms, stored);
     // On another chain, the same account would show an unused sequence.
-    await checkChain(mars).catch((error: Error) => {
+    await checkChain(mars.rpc, mars.network).catch((error: Error) => {
       throw new OutcomeUnknown(stored, undefined, error.message);
     });
     // A transfer has no deadline, so it is worth sending until its last block.

@@ -55,7 +55,7 @@ const ALLOWANCE_GAS = 20_000;
 
 /**
  * Simulates the calls and chooses the fee, on a state no older than the block `since`. Needs no key, so it also serves
- * to show the fee in advance. It checks the recipients as `Sender.send` does.
+ * to show the fee in advance. It checks the node's chain and the recipients as `Sender.send` does.
  *
  * If you show that fee, pass the plan's `extraGas` to `send`, and its `gasPrices` as `maxGasPrices`. The first
  * signature then has the same random gas, and offers no higher price than your user has seen.
@@ -92,6 +92,7 @@ export async function plan(
   const wanted = Array.isArray(calls) ? calls : calls(deadline);
   const recipients = options.gift ? [] : checkRecipients(network, sender, wanted);
   const holdings = before.holdings.map((each) => withMinted(network, wanted, each));
+  const countAssets = assetCounter(network, before, wanted);
   const rehearsed = await withConversions(chain, { ...before, holdings }, wanted, options);
   // After the simulation, which reports a malformed address as the sender's mistake rather than the node's.
   const node: Querier = { query: async (query) => (await runQuery(rpc, query)).value };
@@ -99,7 +100,7 @@ export async function plan(
 
   const { messages } = rehearsed;
   const isGranted = feeGranter !== undefined && feeGranter !== sender;
-  const gas = (await gasFor(network, before, rehearsed)) + (isGranted ? ALLOWANCE_GAS : 0) + extraGas;
+  const gas = (await gasFor(rehearsed, countAssets)) + (isGranted ? ALLOWANCE_GAS : 0) + extraGas;
   const payer = isGranted
     ? allowanceOf(feeGranter, (fee) =>
         simulate(
@@ -139,9 +140,17 @@ async function withConversions(
   return rehearsed;
 }
 
-async function gasFor(network: Network, { state }: Snapshot, { gas, events }: Rehearsed): Promise<number> {
+/** Counts the treasury's assets. A call of the treasury will probably need that, so it asks during the simulation. */
+function assetCounter(network: Network, { state }: Snapshot, wanted: Message[]): () => Promise<number> {
+  const count = async () => (await state.query(network.query("treasury", { assets: {} }))).assets.length;
+  const treasury = network.has("treasury") && network.address("treasury");
+  if (!wanted.some((message) => "contract" in message && message.contract === treasury)) return count;
+  const early = count();
+  early.catch(() => {});
+  return () => early;
+}
+
+async function gasFor({ gas, events }: Rehearsed, countAssets: () => Promise<number>): Promise<number> {
   if (gas > MAX_GAS) throw new NotSent("rejected", `The node asks for ${gas} gas; the limit is ${MAX_GAS}.`);
-  const countAssets = async () =>
-    (await state.query(network.query("treasury", { assets: {} }))).assets.length;
   return gasLimit(gas + FEE_GAS, events, countAssets);
 }

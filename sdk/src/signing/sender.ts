@@ -60,14 +60,6 @@ const PATIENCE = 120;
 /** A signature that took longer than this many milliseconds is followed by another simulation. */
 const FRESH_FOR = 3_000;
 
-/** Moves on to the next node, and throws `NotSent`, if this one runs another chain. */
-export async function checkChain({ rpc, network }: Chain): Promise<void> {
-  const { chainId } = await latestBlock(rpc);
-  if (chainId === network.file.chain_id) return;
-  rpc.next();
-  throw new NotSent("wrong chain", `The node runs ${chainId}, not ${network.file.chain_id}.`);
-}
-
 /** Sends the transactions of one account, one after the other. */
 export class Sender {
   readonly address: string;
@@ -150,10 +142,11 @@ export class Sender {
 
   private async sendNow(what: Sendable, options: SendOptions): Promise<Included> {
     const { rpc } = this.chain;
-    await checkChain(this.chain);
+    const began = Date.now();
     const planned = await this.planInTurn(what, options);
     await options.onPlanned?.(planned);
-    const pending = await this.sign(planned, what, options);
+    const signed = await this.sign(planned, what, options);
+    const pending = { ...signed, until: await this.lastMoment(planned, began) };
     await options.onSigned?.(pending);
     if (!(await submit(rpc, pending, options.onOutbid !== undefined))) options.onUnclear?.(pending);
     const signal = options.signal ?? AbortSignal.timeout(VALID_FOR * 1000);
@@ -192,10 +185,10 @@ export class Sender {
   }
 
   private async sign(
-    { messages, account, gas, fee, deadline, height }: Plan,
+    { messages, account, gas, fee, height }: Plan,
     { appended }: Sendable,
     { memo = "", feeGranter }: SendOptions,
-  ): Promise<Pending> {
+  ): Promise<Omit<Pending, "until">> {
     const { rpc, network } = this.chain;
     const began = Date.now();
     // Some nodes report no height with a query.
@@ -215,9 +208,20 @@ export class Sender {
         if (error instanceof Refused || error instanceof WouldFail) throw error;
       });
     }
-    const left = deadline - INCLUSION - (await nextTime(rpc, network));
+    return { ...signed, sender: this.address, after };
+  }
+
+  /** Until when, by this machine's clock, a plan that `began` then may be broadcast. */
+  private async lastMoment({ deadline }: Plan, began: number): Promise<number> {
+    const age = Date.now() - began;
+    // A fresh plan has just read the chain's time.
+    const now =
+      age >= 0 && age <= FRESH_FOR
+        ? deadline - VALID_FOR + Math.ceil(age / 1000)
+        : await nextTime(this.chain.rpc, this.chain.network);
+    const left = deadline - INCLUSION - now;
     if (left < 0)
       throw new NotSent("expired", `The signature took more than ${VALID_FOR - INCLUSION} seconds.`);
-    return { ...signed, sender: this.address, after, until: Date.now() + left * 1000 };
+    return Date.now() + left * 1000;
   }
 }

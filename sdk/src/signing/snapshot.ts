@@ -6,7 +6,7 @@ import { tokenBalance } from "../balance.js";
 import type { Holding } from "../convert.js";
 import { type GasPrice, gasPrices } from "../fees.js";
 import type { Network } from "../network.js";
-import { nextTime, type Querier, runQuery } from "../node.js";
+import { latestBlock, type Querier, runQuery, timeAfter } from "../node.js";
 import { bankBalances } from "../query.js";
 import { NodeError, type Rpc } from "../rpc.js";
 import { NotSent } from "./errors.js";
@@ -25,17 +25,28 @@ export type Snapshot = {
   state: Querier;
 };
 
+/** The node's newest block. Moves on to the next node, and throws `NotSent`, if this one runs another chain. */
+export async function checkChain(rpc: Rpc, network: Network): Promise<{ time: number }> {
+  const { chainId, time } = await latestBlock(rpc);
+  if (chainId === network.file.chain_id) return { time };
+  rpc.next();
+  throw new NotSent("wrong chain", `The node runs ${chainId}, not ${network.file.chain_id}.`);
+}
+
 /** Reads the newest block, which must be no older than `since`. */
 export async function snapshot(rpc: Rpc, network: Network, sender: string, since: number): Promise<Snapshot> {
+  const checked = checkChain(rpc, network);
   const found = accountSince(rpc, sender, since);
   const state = inBlockOf(rpc, found);
   const [{ value: account, height }, now, coins, tokens, prices] = await Promise.all([
     found,
-    nextTime(rpc, network),
+    timeAfter(rpc, network, () => checked),
     state.query(bankBalances(sender, network)),
     tokensOf(state, network, sender),
     gasPrices(state, network),
-  ]);
+    checked,
+    // Another chain explains any other failure.
+  ]).finally(() => checked);
   const holdings = tokens.map((each) => ({ ...each, coins: coins.get(each.denom) ?? 0n }));
   return { account, height, now, coins, holdings, prices, state };
 }
