@@ -70,11 +70,9 @@ impl Line {
         }
         let answer = self.enqueue(call, limit);
         // Every future that is awaited beside this one gets its turn to add a call.
-        let mut waiting = 0;
-        while let count = locked(&self.state).waiting.len()
-            && count > waiting
-        {
-            waiting = count;
+        let (mut counted, waiting) = (0, || locked(&self.state).waiting.len());
+        while waiting() > counted {
+            counted = waiting();
             yield_now().await;
         }
         let entries = std::mem::take(&mut locked(&self.state).waiting);
