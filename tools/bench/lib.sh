@@ -1,4 +1,4 @@
-# What the benchmarks `chain` and `network` share. They source scripts/tools/lib.sh first.
+# What the benchmarks in this folder share. They source scripts/tools/lib.sh first.
 #
 # shellcheck shell=bash disable=SC2034,SC2154 # script_name and root belong to that file
 
