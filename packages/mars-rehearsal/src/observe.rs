@@ -88,8 +88,8 @@ impl Observation {
             let limit = replica.mars.show_token("usdm", mint_limit.capacity)?;
             self.readings.push(("daily mint limit".into(), Reading::figure(limit)));
         }
-        match Reserves::query(&replica.mars, sheet.usdm_supply).await {
-            Ok(backing) => self.readings.extend([
+        match Reserves::with_solvency(&replica.mars).await {
+            Ok((_, backing)) => self.readings.extend([
                 ("backing".into(), Reading::figure(total(backing.holdings.iter()))),
                 ("coverage".into(), Reading::figure(coverage(&backing))),
             ]),

@@ -31,11 +31,40 @@ impl Listing {
     }
 }
 
+async fn within_timeout<T>(query: impl Future<Output = Result<T, Error>>) -> Result<T, String> {
+    let found = tokio::time::timeout(LISTING_TIMEOUT, Box::pin(query)).await;
+    found.map_err(|_| "the node is too slow")?.map_err(|error| error.to_string())
+}
+
+/// Blocks, on a thread of its own, because amounts are parsed and formatted in synchronous code.
+fn blocking<T: Send>(query: impl AsyncFnOnce() -> Result<T, String> + Send) -> Result<T, String> {
+    let run = || {
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+        runtime.map_err(|error| error.to_string())?.block_on(query())
+    };
+    std::thread::scope(|scope| scope.spawn(run).join()).map_err(|_| "the query failed")?
+}
+
 impl Mars {
     /// The assets of the network file, followed by the others that the protocol lists. The first call queries the
     /// node; if that fails, there are only those of the file.
     pub fn assets(&self) -> &[Asset] {
-        self.known.listing.all.get_or_init(|| self.query_assets()).as_deref().unwrap_or(self.file_assets())
+        self.known
+            .listing
+            .all
+            .get_or_init(|| blocking(async || self.query_assets().await))
+            .as_deref()
+            .unwrap_or(self.file_assets())
+    }
+
+    /// Like [`Mars::assets`], but other reads go on meanwhile.
+    pub async fn load_assets(&self) -> &[Asset] {
+        let all = &self.known.listing.all;
+        if all.get().is_none() {
+            let found = self.query_assets().await;
+            all.get_or_init(|| found);
+        }
+        self.assets()
     }
 
     /// The assets of the network file, or none without one.
@@ -57,28 +86,9 @@ impl Mars {
         self.token_behind(denom).or_else(|| self.listed(&AssetUnchecked::native(denom)))
     }
 
-    fn query_assets(&self) -> Result<Vec<Asset>, String> {
-        let missing = self.blocking(async |mars| listed_assets::bounded(mars).await)?;
+    async fn query_assets(&self) -> Result<Vec<Asset>, String> {
+        let missing = within_timeout(listed_assets::bounded(&self.at(None))).await?;
         Ok([self.file_assets(), &missing].concat())
-    }
-
-    /// Blocks, on a thread of its own, because amounts are parsed and formatted in synchronous code.
-    fn blocking<T: Default + Send>(
-        &self,
-        query: impl AsyncFnOnce(&Self) -> Result<T, Error> + Send,
-    ) -> Result<T, String> {
-        if self.known.is_missing {
-            return Ok(T::default());
-        }
-        let latest = self.at(None);
-        let run = || {
-            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-            runtime.map_err(|error| error.to_string())?.block_on(async {
-                let found = tokio::time::timeout(LISTING_TIMEOUT, query(&latest));
-                found.await.map_err(|_| "the node is too slow")?.map_err(|error| error.to_string())
-            })
-        };
-        std::thread::scope(|scope| scope.spawn(run).join()).map_err(|_| "the query failed")?
     }
 
     /// An asset that no list has: one that is named by its id, or the LP token of any pool.
@@ -89,7 +99,8 @@ impl Mars {
     fn lp_token(&self, unit: &str) -> Option<Asset> {
         // A node that has just failed is not asked again.
         self.known.listing.all.get()?.as_ref().ok()?;
-        let asset = self.blocking(async |mars| listed_assets::lp_token(mars, unit).await).ok()??;
+        let asset =
+            blocking(async || within_timeout(listed_assets::lp_token(&self.at(None), unit)).await).ok()??;
         self.known.listing.named.lock().ok()?.push(asset.clone());
         Some(asset)
     }

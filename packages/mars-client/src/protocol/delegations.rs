@@ -7,10 +7,11 @@ use cosmrs::proto::cosmos::distribution::v1beta1 as distribution;
 use cosmrs::proto::cosmos::gov::v1 as gov;
 use cosmrs::proto::cosmos::staking::v1beta1 as staking;
 use cosmwasm_std::{Coin, Decimal256, Uint256};
+use futures_util::try_join;
 use prost::Message;
 use serde::Serialize;
 
-use crate::chain::{Chain, first_page, next_page};
+use crate::chain::{Chain, first_page, next_page, together};
 use crate::{Error, Result};
 
 #[derive(Debug, Default, Serialize)]
@@ -51,11 +52,10 @@ impl ChainStake {
         let Some(staking::QueryParamsResponse { params }) = if_served(params)? else {
             return Ok(Self::default());
         };
-        let mut stake = Self {
-            delegations: delegations(chain, account).await?,
-            unbonding: unbonding(chain, account, &params.unwrap_or_default().bond_denom).await?,
-            ..Self::default()
-        };
+        let denom = params.unwrap_or_default().bond_denom;
+        let (delegations, unbonding) =
+            try_join!(delegations(chain, account), unbonding(chain, account, &denom))?;
+        let mut stake = Self { delegations, unbonding, ..Self::default() };
         if !stake.delegations.is_empty() {
             let request =
                 distribution::QueryDelegationTotalRewardsRequest { delegator_address: account.into() };
@@ -142,13 +142,14 @@ pub async fn proposal_deposits(chain: &Chain, account: &str) -> Result<Vec<Propo
             gov::QueryProposalsRequest { depositor: account.into(), pagination, ..Default::default() };
         let page = chain.query("/cosmos.gov.v1.Query/Proposals", &request).await;
         let Some(ProposalIds { proposals, pagination: next }) = if_served(page)? else { break };
-        for ProposalId { id } in proposals {
+        let deposits = proposals.into_iter().map(|ProposalId { id }| async move {
             let request = gov::QueryDepositRequest { proposal_id: id, depositor: account.into() };
             let response: gov::QueryDepositResponse =
                 chain.query("/cosmos.gov.v1.Query/Deposit", &request).await?;
             let coins = response.deposit.unwrap_or_default().amount.into_iter().map(|it| coin(chain, it));
-            all.push(ProposalDeposit { proposal: id, amount: coins.collect::<Result<_>>()? });
-        }
+            coins.collect::<Result<_>>().map(|amount| ProposalDeposit { proposal: id, amount })
+        });
+        all.extend(together(deposits).await?);
         pagination = next_page(next);
     }
     Ok(all)

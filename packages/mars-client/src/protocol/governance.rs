@@ -10,6 +10,7 @@ use mars_types::governance::{
 use mars_types::voting::VotingPowerResponse;
 
 use crate::Result;
+use crate::chain::together;
 use crate::network::names::DAO;
 use crate::protocol::list::PAGE;
 
@@ -29,11 +30,8 @@ impl Governance<'_> {
     /// The proposals that can still be executed, the newest first. A network without a DAO has none.
     pub async fn open(self) -> Result<Vec<ProposalResponse>> {
         let all = if self.mars.has(DAO) { self.newest(1..u64::MAX, usize::MAX).await? } else { vec![] };
-        let mut open = Vec::new();
-        for summary in all.into_iter().filter(|summary| is_open(summary.status)) {
-            open.push(self.proposal(summary.proposal).await?);
-        }
-        Ok(open)
+        let open = all.into_iter().filter(|summary| is_open(summary.status));
+        together(open.map(|summary| self.proposal(summary.proposal))).await
     }
 
     /// Queries the MarsDAO's proposals whose ids are in `ids`: at most `limit`, newest first.

@@ -10,6 +10,9 @@ use crate::{Error, Result};
 /// The `limit` for the largest page. A contract with a lower maximum returns fewer entries.
 pub const PAGE: Option<u32> = Some(100);
 
+/// Every contract's maximum is at least this, so a shorter page than was asked for is the last.
+const LEAST_MAXIMUM: u64 = 10;
+
 impl Chain {
     /// Queries a list of a contract to its end. `after` makes the query for the page after an entry, or for the
     /// first page. `entries` takes the entries out of a response. Pages get shorter if the node runs out of gas.
@@ -42,10 +45,12 @@ impl Chain {
                 }
                 response => entries(response?),
             };
-            if page.is_empty() {
+            let is_last =
+                u64::try_from(page.len()).is_ok_and(|length| length < limit.clamp(1, LEAST_MAXIMUM));
+            all.extend(page);
+            if is_last {
                 break;
             }
-            all.extend(page);
         }
         all.truncate(count);
         Ok(all)

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cosmrs::proto::cosmos::bank::v1beta1::{QueryDenomMetadataRequest, QueryDenomMetadataResponse};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
+use futures_util::try_join;
 use mars_types::swap::{Native, NativesResponse, PoolResponse};
 use mars_types::{AssetUnchecked, swap};
 
-use crate::chain::Chain;
+use crate::chain::{Chain, together};
 use crate::network::Asset;
 use crate::protocol::list::PAGE;
 use crate::protocol::pools;
@@ -27,13 +28,12 @@ struct Listing {
 /// Queries the assets of the treasury, the coins of Mars Swap and its LP tokens, except those in the network file.
 /// An asset whose symbol could be mistaken for another's is [unnamed](Asset::unnamed).
 pub async fn missing(mars: &Mars) -> Result<Vec<Asset>> {
-    with_pools(mars, if mars.has("swap") { mars.swap().all_pools().await? } else { vec![] }).await
+    with_pools(mars, mars.swap().all_pools()).await
 }
 
 /// Like [`missing`], with only the LP tokens of [`pools::shown`].
 pub async fn bounded(mars: &Mars) -> Result<Vec<Asset>> {
-    let pools = if mars.has("swap") { pools::shown(mars, None).await? } else { vec![] };
-    with_pools(mars, pools).await
+    with_pools(mars, pools::shown(mars, None)).await
 }
 
 /// The LP token with a unit like `MLP-7`, `umlp-7` or `cw20:ADDRESS`, if its pool exists.
@@ -52,36 +52,40 @@ pub fn is_lp_token(asset: &Asset) -> bool {
         && asset.symbol.strip_prefix("MLP-").is_some_and(|id| id.parse::<u32>().is_ok())
 }
 
-async fn with_pools(mars: &Mars, pools: Vec<PoolResponse>) -> Result<Vec<Asset>> {
-    let mut listings = Vec::new();
-    if mars.has("treasury") {
-        for entry in mars.treasury().assets().await?.assets {
-            listings.push(Listing { id: entry.asset.into(), symbol: None, decimals: entry.decimals });
-        }
-    }
-    if let Ok(contract) = mars.network().contract("swap") {
+/// `pools` is awaited only if the network has a swap contract.
+async fn with_pools(
+    mars: &Mars,
+    pools: impl Future<Output = Result<Vec<PoolResponse>>>,
+) -> Result<Vec<Asset>> {
+    let of_treasury =
+        async { Ok(if mars.has("treasury") { mars.treasury().assets().await?.assets } else { vec![] }) };
+    let of_swap = async {
+        let Ok(swap) = mars.network().contract("swap") else { return Ok((vec![], vec![])) };
         let after = |last: Option<&Native>| swap::QueryMsg::Natives {
             start_after: last.map(|last| last.denom.clone()),
             limit: PAGE,
         };
-        for Native { denom, decimals } in
-            mars.chain().list(&contract.address, after, |page: NativesResponse| page.natives).await?
-        {
-            listings.push(Listing { id: AssetUnchecked::Native(denom), symbol: None, decimals });
-        }
-    }
-    listings.extend(pools.into_iter().map(Listing::of_pool));
+        try_join!(mars.chain().list(&swap.address, after, |page: NativesResponse| page.natives), pools)
+    };
+    let (backing, (natives, pools)) = try_join!(of_treasury, of_swap)?;
+    let backing = backing.into_iter().map(|entry| (entry.asset.into(), entry.decimals));
+    let natives = natives.into_iter().map(|it| (AssetUnchecked::Native(it.denom), it.decimals));
+    let listings = backing.chain(natives).map(|(id, decimals)| Listing { id, symbol: None, decimals });
+    let listings = listings.chain(pools.into_iter().map(Listing::of_pool));
     let mut new: Vec<Listing> = Vec::new();
-    for mut listing in listings {
+    for listing in listings {
         let in_file = mars.network().assets.iter().any(|asset| AssetUnchecked::from(asset) == listing.id);
-        if in_file || new.iter().any(|other| other.id == listing.id) {
-            continue;
+        if !in_file && new.iter().all(|other| other.id != listing.id) {
+            new.push(listing);
         }
-        if listing.symbol.is_none() {
-            listing.symbol = symbol(mars.chain(), &listing).await?;
-        }
-        new.push(listing);
     }
+    let with_symbol = |listing: Listing| async move {
+        match listing.symbol {
+            Some(_) => Ok::<_, Error>(listing),
+            None => Ok(Listing { symbol: symbol(mars.chain(), &listing).await?, ..listing }),
+        }
+    };
+    let new = together(new.into_iter().map(with_symbol)).await?;
     Ok(named(&new, &mars.network().assets))
 }
 

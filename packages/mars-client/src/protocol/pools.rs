@@ -8,13 +8,14 @@ mod selection;
 use std::collections::BTreeSet;
 
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
+use futures_util::try_join;
 use mars_types::oracle::{self, SourcesResponse};
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::swap::{ConfigResponse, PoolKind, PoolResponse, PoolsResponse, QueryMsg, Switch};
 use mars_types::{Asset, AssetUnchecked};
 
 pub use self::selection::Selection;
-use crate::chain::Chain;
+use crate::chain::{Chain, together};
 use crate::network::Network;
 use crate::protocol::list::PAGE;
 use crate::{Error, Mars, Result};
@@ -106,11 +107,8 @@ async fn received(chain: &Chain, swap: &str, account: &str, Tokens(mut seen): To
         .filter(|token| seen.insert(AssetUnchecked::cw20(*token).to_string()))
         .take(30)
         .collect();
-    let mut ids = vec![];
-    for token in tokens {
-        ids.extend(of_lp_token(chain, swap, token).await?.map(|pool| pool.pool));
-    }
-    Ok(ids)
+    let pools = together(tokens.into_iter().map(|token| of_lp_token(chain, swap, token))).await?;
+    Ok(pools.into_iter().flatten().map(|pool| pool.pool).collect())
 }
 
 /// The pool that a contract is the LP token of. Its symbol names the pool, which must confirm that.
@@ -142,10 +140,8 @@ pub async fn page(chain: &Chain, swap: &str, after: u32, limit: u32) -> Result<V
 }
 
 async fn by_id(chain: &Chain, swap: &str, ids: &BTreeSet<u32>) -> Result<Vec<PoolResponse>> {
-    let mut pools = vec![];
-    for (after, limit) in spans(ids) {
-        pools.extend(page(chain, swap, after, limit).await?);
-    }
+    let pages = spans(ids).into_iter().map(|(after, limit)| page(chain, swap, after, limit));
+    let mut pools = together(pages).await?.concat();
     pools.retain(|pool| ids.contains(&pool.pool));
     Ok(pools)
 }
@@ -158,19 +154,19 @@ pub async fn pauses(chain: &Chain, swap: &str, pools: &[PoolResponse]) -> Result
 /// The switches of the [`known`] pools, and every other one that is paused.
 pub(crate) async fn watched_switches(mars: &Mars) -> Result<Vec<PauseEntry<Switch>>> {
     let swap = mars.contract("swap")?;
-    let known: BTreeSet<u32> = known(mars, &[]).await?.iter().map(|pool| pool.pool).collect();
-    let mut all =
-        switches(mars.chain(), swap, &(&known | &index::ever_paused(mars.chain(), swap).await?)).await?;
+    let (known, ever_paused) = try_join!(known(mars, &[]), index::ever_paused(mars.chain(), swap))?;
+    let known: BTreeSet<u32> = known.iter().map(|pool| pool.pool).collect();
+    let mut all = switches(mars.chain(), swap, &(&known | &ever_paused)).await?;
     all.retain(|entry| entry.paused || known.contains(&pool_of(entry.switch)));
     Ok(all)
 }
 
 async fn switches(chain: &Chain, swap: &str, ids: &BTreeSet<u32>) -> Result<Vec<PauseEntry<Switch>>> {
-    let mut all = vec![];
-    for (after, limit) in spans(ids) {
+    let pages = spans(ids).into_iter().map(|(after, limit)| async move {
         let query = QueryMsg::Pauses { start_after: Some(after), limit: Some(limit) };
-        all.extend(chain.smart::<PausesResponse<Switch>>(swap, &query).await?.pauses);
-    }
+        chain.smart::<PausesResponse<Switch>>(swap, &query).await.map(|page| page.pauses)
+    });
+    let mut all = together(pages).await?.concat();
     all.retain(|entry| ids.contains(&pool_of(entry.switch)));
     Ok(all)
 }

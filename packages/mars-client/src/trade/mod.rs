@@ -20,6 +20,7 @@ pub mod warnings;
 use std::fmt;
 
 use cosmwasm_std::{Addr, Uint128};
+use futures_util::future::join;
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, Simulation};
 use serde::Serialize;
 
@@ -132,9 +133,14 @@ pub async fn ways(mars: &Mars, pays: &Amount, wanted: &network::Asset) -> Result
     if pays.value.is_zero() {
         return Err(Error::Usage(format!("the amount of {} to trade is 0", pays.asset.symbol)));
     }
-    let swap = quote_swap(mars, &offer, &ask, Goal::Sell(pays.value.u128())).await?;
-    let pays = AssetAmount { asset: trusted(offer), amount: pays.value };
-    compare(mars, &pays, &trusted(ask), swap.as_ref()).await
+    let (mars, goal) = (&mars.remembering(), Goal::Sell(pays.value.u128()));
+    let (pays, wanted) =
+        (&AssetAmount { asset: trusted(offer.clone()), amount: pays.value }, &trusted(ask.clone()));
+    let quotes =
+        async { compare(mars, pays, wanted, quote_swap(mars, &offer, &ask, goal).await?.as_ref()).await };
+    let priced = [pays.asset.clone(), wanted.clone()];
+    let without_pools = join(compare(mars, pays, wanted, None), Prices::query(mars, &priced));
+    mars.chain().reading_ahead(without_pools, quotes).await
 }
 
 /// Like [`trade`], for a caller that has already quoted the pools.
@@ -165,12 +171,15 @@ pub async fn appraise(mars: &Mars, pays: &AssetAmount, mut offer: Offer) -> Resu
 
 /// Reads the prices of all assets of some offers, and gives a mint its coverage.
 async fn survey(mars: &Mars, pays: &AssetAmount, offers: &mut [Offer]) -> Result<Prices> {
-    for mint in offers.iter_mut().filter(|offer| offer.way == Way::Mint && offer.coverage.is_none()) {
-        // Coverage only leads to a warning, so a failure to read it must not stop a mint.
-        mint.coverage = treasury::coverage(mars).await.unwrap_or(Some(Coverage::Unknown(vec![])));
-    }
-    let assets: Vec<Asset> = offers.iter().flat_map(Offer::assets).chain([&pays.asset]).cloned().collect();
-    Prices::query(mars, &assets).await
+    let mut assets: Vec<Asset> = offers.iter().flat_map(Offer::assets).cloned().collect();
+    assets.push(pays.asset.clone());
+    let cover = async {
+        for mint in offers.iter_mut().filter(|offer| offer.way == Way::Mint && offer.coverage.is_none()) {
+            // Coverage only leads to a warning, so a failure to read it must not stop a mint.
+            mint.coverage = treasury::coverage(mars).await.unwrap_or(Some(Coverage::Unknown(vec![])));
+        }
+    };
+    join(Prices::query(mars, &assets), cover).await.0
 }
 
 fn offered<R>(

@@ -1,12 +1,14 @@
 //! What an invoice's USDM costs in another asset, and the margin that a buyer adds to that.
 
 use cosmwasm_std::{Decimal, Uint128};
+use futures_util::try_join;
 use mars_types::treasury::{MintReceipt, QueryMsg};
 use mars_types::{AssetUnchecked, Simulation};
 
 use super::{
     Comparison, Deal, Quote, SwapQuote, Unavailable, Way, above, appraise, quote_swap, token, trusted,
 };
+use crate::chain::together;
 use crate::trade::route::Goal;
 use crate::{Mars, Result};
 
@@ -22,12 +24,16 @@ impl Sources {
     /// The smallest of each that yields `due`.
     pub async fn smallest(mars: &Mars, asset: &AssetUnchecked, due: Uint128) -> Result<Self> {
         let usdm = token(mars.network(), "usdm")?;
-        let swap = quote_swap(mars, asset, &usdm.clone().into(), Goal::Buy(due.u128())).await?;
-        if [usdm, token(mars.network(), "xms")?].contains(&trusted(asset.clone())) {
-            return Ok(Self { mint: None, swap });
-        }
-        let required = mars.treasury().required_for_mint(asset.clone(), due).await?;
-        Ok(Self { mint: Some(required.simulation), swap })
+        let is_only_swapped = [&usdm, &token(mars.network(), "xms")?].contains(&&trusted(asset.clone()));
+        let mint = async {
+            if is_only_swapped {
+                return Ok(None);
+            }
+            Ok(Some(mars.treasury().required_for_mint(asset.clone(), due).await?.simulation))
+        };
+        let usdm = usdm.into();
+        let (swap, mint) = try_join!(quote_swap(mars, asset, &usdm, Goal::Buy(due.u128())), mint)?;
+        Ok(Self { mint, swap })
     }
 
     /// The cheaper first. The mint wins a tie: no other trader can move its price.
@@ -45,11 +51,9 @@ impl Sources {
             }
         }
         deals.sort_by_key(|deal| deal.pays.amount);
-        let mut quotes = vec![];
-        for Deal { pays, offer } in deals {
-            quotes.push(appraise(mars, &pays, offer).await?);
-        }
-        Ok(Comparison::new(quotes, unavailable))
+        let quotes =
+            deals.into_iter().map(|Deal { pays, offer }| async move { appraise(mars, &pays, offer).await });
+        Ok(Comparison::new(together(quotes).await?, unavailable))
     }
 }
 

@@ -42,9 +42,7 @@ pub async fn offers(mars: &Mars, pays: &AssetAmount, wanted: &Asset) -> Result<V
 
 /// None while there is no USDM to cover.
 pub async fn coverage(mars: &Mars) -> Result<Option<Coverage>> {
-    let mars = &mars.pinned().await?;
-    let solvency = mars.treasury().solvency().await?;
-    let Reserves { unpriced, coverage, .. } = Reserves::query(mars, solvency.usdm_supply).await?;
+    let (_, Reserves { unpriced, coverage, .. }) = Reserves::with_solvency(mars).await?;
     Ok(if unpriced.is_empty() { coverage.map(Coverage::Known) } else { Some(Coverage::Unknown(unpriced)) })
 }
 

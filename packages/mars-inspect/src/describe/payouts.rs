@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{BankMsg, CosmosMsg, Uint128, WasmMsg};
+use mars_client::chain::together;
 use mars_client::proto::cosmos::auth::v1beta1::{QueryAccountRequest, QueryAccountResponse};
 use mars_client::proto::cosmos::authz::v1beta1::MsgExec;
 use mars_client::protocol::decode;
@@ -152,19 +153,19 @@ impl Summary {
 async fn new_accounts(mars: &Mars, payouts: &[Payout]) -> Result<Vec<String>, Error> {
     let is_valid =
         |account: &&String| account.parse::<AccountId>().is_ok_and(|id| id.prefix() == mars.prefix());
-    let (mut seen, mut new) = (BTreeSet::new(), vec![]);
-    for account in payouts.iter().map(|payout| &payout.account).filter(is_valid).filter(|it| seen.insert(*it))
-    {
-        // The account is not decoded, because its type may be unknown.
+    let mut seen = BTreeSet::new();
+    let accounts =
+        payouts.iter().map(|payout| &payout.account).filter(is_valid).filter(|it| seen.insert(*it));
+    let if_new = |account: &String| {
         let request = QueryAccountRequest { address: account.clone() };
-        match mars
-            .chain()
-            .query::<_, QueryAccountResponse>("/cosmos.auth.v1beta1.Query/Account", &request)
-            .await
-        {
-            Err(Error::NotFound(_)) => new.push(account.clone()),
-            found => drop(found?),
+        async move {
+            // The account is not decoded, because its type may be unknown.
+            let path = "/cosmos.auth.v1beta1.Query/Account";
+            match mars.chain().query::<_, QueryAccountResponse>(path, &request).await {
+                Err(Error::NotFound(_)) => Ok(Some(request.address)),
+                found => found.map(|_| None),
+            }
         }
-    }
-    Ok(new)
+    };
+    Ok(together(accounts.map(if_new)).await?.into_iter().flatten().collect())
 }

@@ -37,9 +37,7 @@ async fn shortfall(mars: &Mars, messages: &[CosmosMsg]) -> Result<Option<String>
     if !calls().any(|(call, _)| matches!(call, ExecuteMsg::Spend { .. })) {
         return Ok(None);
     }
-    let mars = &mars.pinned().await?;
-    let SolvencyResponse { usdm_supply, fee_income, .. } = mars.treasury().solvency().await?;
-    let reserves = Reserves::query(mars, usdm_supply).await?;
+    let (SolvencyResponse { fee_income, .. }, reserves) = Reserves::with_solvency(mars).await?;
     let worth = |asset: &AssetUnchecked, amount: Uint128| {
         let holding = reserves.holdings.iter().find(|it| AssetUnchecked::from(it.asset.clone()) == *asset)?;
         holding.value?.checked_multiply_ratio(amount, holding.amount).ok()

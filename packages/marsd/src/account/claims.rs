@@ -1,6 +1,7 @@
 //! What waits for an account in the launch contracts, the reward contracts and the bridges.
 
 use cosmwasm_std::Uint128;
+use mars_client::chain::together;
 use mars_client::network::names::{BRIDGE, GENESIS, SALE};
 use mars_client::protocol::list::PAGE;
 use mars_client::trade::token;
@@ -58,28 +59,32 @@ pub struct Membership {
 
 /// Leaves out a deposit whose payout has been claimed.
 pub async fn raises(context: &Context, account: &str) -> Result<Vec<Raise>, Failure> {
-    let mut raises = vec![];
-    for contract in [GENESIS, SALE].into_iter().filter(|contract| is_deployed(context, contract)) {
-        let DepositResponse { amount: deposit, .. } =
-            context.ask(contract, &json!({"account": {"address": account}})).await?;
-        if deposit.is_zero() {
-            continue;
-        }
-        let claim: Simulation<Payout> =
-            context.ask(contract, &json!({"simulate_claim": {"address": account}})).await?;
-        let claimable = match claim.result() {
-            Ok(payout) => Some(payout),
-            Err(refusal) if refusal.code == RefusalCode::WrongStatus => None,
-            Err(refusal) if matches!(refusal.code, RefusalCode::Claimed | RefusalCode::TooSmall) => continue,
-            Err(refusal) => return Err(Failure::would_refuse(refusal)),
-        };
-        let asset = match contract {
-            GENESIS => genesis_terms(context).await?.asset,
-            _ => sale_terms(context).await?.asset,
-        };
-        raises.push(Raise { contract, asset, deposit, claimable });
+    let deployed = [GENESIS, SALE].into_iter().filter(|contract| is_deployed(context, contract));
+    let raises = together(deployed.map(|contract| raise(context, account, contract))).await?;
+    Ok(raises.into_iter().flatten().collect())
+}
+
+async fn raise(context: &Context, account: &str, contract: &'static str) -> Result<Option<Raise>, Failure> {
+    let DepositResponse { amount: deposit, .. } =
+        context.ask(contract, &json!({"account": {"address": account}})).await?;
+    if deposit.is_zero() {
+        return Ok(None);
     }
-    Ok(raises)
+    let claim: Simulation<Payout> =
+        context.ask(contract, &json!({"simulate_claim": {"address": account}})).await?;
+    let claimable = match claim.result() {
+        Ok(payout) => Some(payout),
+        Err(refusal) if refusal.code == RefusalCode::WrongStatus => None,
+        Err(refusal) if matches!(refusal.code, RefusalCode::Claimed | RefusalCode::TooSmall) => {
+            return Ok(None);
+        }
+        Err(refusal) => return Err(Failure::would_refuse(refusal)),
+    };
+    let asset = match contract {
+        GENESIS => genesis_terms(context).await?.asset,
+        _ => sale_terms(context).await?.asset,
+    };
+    Ok(Some(Raise { contract, asset, deposit, claimable }))
 }
 
 /// Covers today, and the days that `tx incentives claim-trades` claims by default.
@@ -88,21 +93,22 @@ pub async fn trading_rewards(
     account: &str,
     now: u64,
 ) -> Result<Vec<TradingReward>, Failure> {
-    let (today, mut rewards) = (u32::try_from(now / DAY).unwrap_or(u32::MAX), vec![]);
-    for days in [vec![today], (0..today).rev().take(MAX_DAYS).collect()] {
-        let DaysResponse { days } = context.incentives().days(days, Some(account.into())).await?;
-        for day in days.into_iter().filter(|it| !it.claimed && !it.own_fees.is_zero()).map(|it| it.day) {
-            // Day by day, because one that pays nothing would fail a claim of all.
-            let claim = context.incentives().simulate_claim_trades(account.into(), vec![day]).await?;
-            rewards.push(TradingReward { day, xms: claim.receipt.map(|receipt| receipt.amount) });
-        }
-    }
-    Ok(rewards)
+    let (today, incentives) = (u32::try_from(now / DAY).unwrap_or(u32::MAX), context.incentives());
+    let lists = [vec![today], (0..today).rev().take(MAX_DAYS).collect()];
+    let lists = together(lists.map(|days| incentives.days(days, Some(account.into())))).await?;
+    let days = lists.into_iter().flat_map(|DaysResponse { days }| days);
+    let unclaimed = days.filter(|it| !it.claimed && !it.own_fees.is_zero()).map(|it| it.day);
+    // Day by day, because one that pays nothing would fail a claim of all.
+    together(unclaimed.map(|day| async move {
+        let claim = incentives.simulate_claim_trades(account.into(), vec![day]).await?;
+        Ok(TradingReward { day, xms: claim.receipt.map(|receipt| receipt.amount) })
+    }))
+    .await
 }
 
 pub async fn memberships(context: &Context, account: &str) -> Result<Vec<Membership>, Failure> {
     let tokens = context.membership().tokens_of(Some(account)).await?;
-    // Each reward takes a request.
+    // Each reward takes a query.
     let has_rewards = !tokens.is_empty()
         && context
             .membership()
@@ -111,15 +117,14 @@ pub async fn memberships(context: &Context, account: &str) -> Result<Vec<Members
             .iter()
             .filter_map(|it| it.reward)
             .any(|it| !it.left.is_zero());
-    let mut memberships = vec![];
-    for token_id in tokens {
+    together(tokens.into_iter().map(|token_id| async move {
         let mut reward = Uint128::zero();
         if has_rewards {
             reward = context.membership().reward(token_id.clone()).await?.waiting;
         }
-        memberships.push(Membership { token_id, reward });
-    }
-    Ok(memberships)
+        Ok(Membership { token_id, reward })
+    }))
+    .await
 }
 
 /// The refunds in the account's outbox.
@@ -135,8 +140,7 @@ pub async fn outbox(context: &Context, account: &str) -> Result<Vec<AssetAmount>
 }
 
 pub async fn bridge_refunds(context: &Context, account: &str) -> Result<Vec<AssetAmount>, Failure> {
-    let (network, mut refunds) = (context.network_file()?, vec![]);
-    for name in ["usdm", "xms"] {
+    let refunds = ["usdm", "xms"].map(|name| async move {
         let address = context.contract(name)?;
         let after = |last: Option<&OwedEntry>| bridge::QueryMsg::Owed {
             token: address.into(),
@@ -145,11 +149,11 @@ pub async fn bridge_refunds(context: &Context, account: &str) -> Result<Vec<Asse
         };
         let owed =
             context.chain().list(context.contract(BRIDGE)?, after, |page: OwedResponse| page.owed).await?;
-        if let Some(own) = owed.iter().find(|entry| entry.owner.as_str() == account) {
-            refunds.push(AssetAmount { asset: token(network, name)?, amount: own.amount });
-        }
-    }
-    Ok(refunds)
+        let (own, asset) =
+            (owed.iter().find(|it| it.owner.as_str() == account), token(context.network(), name)?);
+        Ok::<_, Failure>(own.map(|own| AssetAmount { asset, amount: own.amount }))
+    });
+    Ok(together(refunds).await?.into_iter().flatten().collect())
 }
 
 /// The labels of the campaigns that have not ended. Only their lists, which are not on the chain, say who can claim.

@@ -1,6 +1,7 @@
 //! `marsd tx trade`: the best of the pools and the treasury.
 
 use clap::{Args, ValueEnum};
+use futures_util::join;
 use mars_client::io::json::json_of;
 use mars_client::trade::{self, Comparison, Quote, Way};
 use mars_format::declined::cannot;
@@ -51,8 +52,8 @@ impl Trade {
     async fn draft(&self, context: &Context, amount: &str) -> Result<Draft, Failure> {
         let (pays, wanted) = (context.amount(amount)?, context.asset(&self.asset)?);
         context.subject.pays(&pays.asset);
-        let order = self.terms.order(context).await?;
-        let comparison = trade::ways(context, &pays, &wanted).await?;
+        let (order, comparison) = join!(self.terms.order(context), trade::ways(context, &pays, &wanted));
+        let (order, comparison) = (order?, comparison?);
         say_ways(context, &comparison, &wanted.symbol);
         let mut limits = self.price.limits(self.terms.limits.slippage);
         limits.way = self.way.map(|way| match way {

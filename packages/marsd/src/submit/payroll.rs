@@ -72,7 +72,8 @@ impl PayrollArgs {
             )
         })?;
         let mut assets =
-            if lookup == Lookup::Nothing { context.file_assets() } else { context.assets() }.to_vec();
+            if lookup == Lookup::Nothing { context.file_assets() } else { context.load_assets().await }
+                .to_vec();
         for Amount { asset, .. } in context.amounts(total)? {
             if assets.iter().all(|known| known.base != asset.base) {
                 assets.push(asset);

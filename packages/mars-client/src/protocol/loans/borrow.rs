@@ -1,11 +1,12 @@
 //! What borrowers do. Nothing but the contract keeps them from repaying: a poor moment gets only a notice.
 
 use cosmwasm_std::Uint128;
+use futures_util::join;
 use mars_types::fixed_income::{
     BorrowReceipt, Cw20HookMsg, DAY, DateResponse, ExecuteMsg, Loan, LoanResponse, QueryMsg, RepayReceipt,
     RollReceipt, Size,
 };
-use mars_types::{Asset, AssetAmount, AssetUnchecked, Bps, Refusal, RefusalCode};
+use mars_types::{Asset, AssetAmount, AssetUnchecked, Bps, Refusal, RefusalCode, Simulation};
 use serde::Serialize;
 
 use super::pool::{Bounded, Terms, Trade, closing};
@@ -13,7 +14,7 @@ use super::{LoanId, Loans};
 use crate::Result;
 use crate::coins::Funds;
 use crate::network::names::FIXED_INCOME;
-use crate::plan::{Advice, Declined, Notice, Planned, Planner, Sender};
+use crate::plan::{Advice, Notice, Planned, Planner, Sender};
 use crate::protocol::value::{Appraiser, LoanHealth, Risk};
 use crate::trade::{Limits, Purpose, trusted, warnings};
 
@@ -49,11 +50,12 @@ impl Loans<'_> {
         let (asset, borrower) = (collateral.asset.clone().into(), sender.address.clone());
         let size = Size::Usdm(usdm);
         let query = QueryMsg::SimulateBorrow { date, asset, borrower, collateral: collateral.amount, size };
-        let receipt: BorrowReceipt = plan.receipt(self.query(&query).await?)?;
+        let (simulation, appraiser) = join!(self.query(&query), Appraiser::query(self.mars, date));
+        let receipt: BorrowReceipt = plan.receipt(simulation?)?;
         let trade = Trade::sell(date, receipt.notes, receipt.usdm);
         let (now, deadline) = (self.mars.now().await?, plan.deadline(terms, closing(date)));
         plan.check_notes(&[trade], trade.accrual(now, deadline), &terms.limits, now).await?;
-        let health = plan.health(date, &collateral.asset, receipt.loan).await?;
+        let health = plan.health(&appraiser?, &collateral.asset, receipt.loan)?;
         let min_out = trade.usdm.saturating_sub(terms.margin(&trade));
         plan.secure(date, collateral, trade.notes, min_out, deadline)?;
         Ok(plan.finish(Borrowing { receipt, health }))
@@ -77,7 +79,7 @@ impl Loans<'_> {
             && !loan.debt.is_zero()
         {
             loan.collateral = loan.collateral.saturating_sub(amount);
-            plan.health(date, &collateral.asset, loan).await?;
+            plan.health(&Appraiser::query(self.mars, date).await?, &collateral.asset, loan)?;
         }
         plan.call(FIXED_INCOME, &ExecuteMsg::Take { date, asset, amount, recipient: None })?;
         Ok(plan.finish(()))
@@ -93,20 +95,25 @@ impl Loans<'_> {
     ) -> Planned<Bounded<RepayReceipt>> {
         let mut plan = Planner::new(self.mars, &sender.address);
         let max = if let Repayment::UpTo(max) = how_much { max } else { Uint128::MAX };
-        let mut receipt = self.repayment(&mut plan, loan, max).await?;
-        let (date, now, deadline) = (loan.date, self.mars.now().await?, terms.deadline);
-        let (pool, trade) = (self.date(date).await?, Trade::buy(date, receipt.notes, receipt.cost));
+        let (date, deadline, usdm) = (loan.date, terms.deadline, self.mars.usdm()?);
+        let (simulation, now, pool, funds) = join!(
+            self.repayment(loan, max),
+            self.mars.now(),
+            self.date(date),
+            Funds::query(self.mars, &sender.address, &usdm),
+        );
+        let mut receipt = plan.receipt(simulation?)?;
+        let (now, pool, trade) = (now?, pool?, Trade::buy(date, receipt.notes, receipt.cost));
         let margin = terms.margin(&trade).saturating_add(surcharge(&pool, &trade, now, deadline));
         if !receipt.loan.debt.is_zero() {
-            receipt = self.repayment(&mut plan, loan, max.saturating_sub(margin)).await?;
+            receipt = plan.receipt(self.repayment(loan, max.saturating_sub(margin)).await?)?;
         }
         let (notes, cost) = (receipt.notes, receipt.cost);
         let limits = Limits { purpose: Purpose::Exit, ..terms.limits };
         let trade = Trade::buy(date, notes, cost);
         plan.check_notes(&[trade], trade.accrual(now, deadline), &limits, now).await?;
         plan.notices.extend(lost_interest(&pool, &receipt, now));
-        let (usdm, asset) = (self.mars.usdm()?, loan.asset.clone());
-        let funds = Funds::query(self.mars, &sender.address, &usdm).await?;
+        let (asset, funds) = (loan.asset.clone(), funds?);
         if funds.balance < cost && sender.simulates {
             let message = "the repayment costs more than the balance (uusdm)";
             let refusal = Refusal::new(RefusalCode::Balance, message, cost, funds.balance);
@@ -142,8 +149,15 @@ impl Loans<'_> {
         let loan = LoanId { date: from, asset: asset.clone(), borrower: sender.address.clone() };
         let (borrower, size) = (loan.borrower.clone(), Size::Usdm(Uint128::zero()));
         let query = QueryMsg::SimulateRoll { from, to, asset: asset.clone(), borrower, size };
-        let receipt: RollReceipt = plan.receipt(self.query(&query).await?)?;
-        let repaid = self.repayment(&mut plan, &loan, Uint128::MAX).await?;
+        let (simulation, repaid, owed, old_terms, new_terms) = join!(
+            self.query(&query),
+            self.repayment(&loan, Uint128::MAX),
+            self.loan(from, asset.clone(), loan.borrower.clone()),
+            Appraiser::query(self.mars, from),
+            Appraiser::query(self.mars, to),
+        );
+        let receipt: RollReceipt = plan.receipt(simulation?)?;
+        let repaid = plan.receipt(repaid?)?;
         let (old, new) =
             (Trade::buy(from, repaid.notes, receipt.cost), Trade::sell(to, receipt.notes, receipt.usdm));
         let (now, pool) = (self.mars.now().await?, self.date(from).await?);
@@ -152,14 +166,13 @@ impl Loans<'_> {
         let (least, most) = rolled_notes(&pool, &old, &new, now, deadline);
         plan.check_notes(&[old, new], most.saturating_sub(least), &terms.limits, now).await?;
         plan.notices.extend(lost_interest(&pool, &repaid, now));
-        let owed = self.loan(from, asset.clone(), loan.borrower).await?.loan;
-        let risk = Appraiser::query(self.mars, from).await?.health(&trusted(asset.clone()), owed)?.risk;
+        let risk = old_terms?.health(&trusted(asset.clone()), owed?.loan)?.risk;
         if risk != Risk::Safe || deadline > late_from(&pool) {
             plan.notice(Notice::LiquidationWidensRoll);
         }
         let notes = most.saturating_add(terms.margin(&new));
         let debt = receipt.loan.debt.saturating_add(notes.saturating_sub(new.notes));
-        plan.health(to, &trusted(asset.clone()), Loan { debt, ..receipt.loan }).await?;
+        plan.health(&new_terms?, &trusted(asset.clone()), Loan { debt, ..receipt.loan })?;
         plan.call(
             FIXED_INCOME,
             &ExecuteMsg::Roll { from, to, asset, notes, min_out: Uint128::zero(), deadline },
@@ -168,23 +181,16 @@ impl Loans<'_> {
     }
 
     /// An amount larger than any debt repays the loan in full.
-    async fn repayment(
-        self,
-        plan: &mut Planner<'_>,
-        loan: &LoanId,
-        usdm: Uint128,
-    ) -> Result<RepayReceipt, Declined> {
+    async fn repayment(self, loan: &LoanId, usdm: Uint128) -> Result<Simulation<RepayReceipt>> {
         let LoanId { date, asset, borrower } = loan.clone();
-        plan.receipt(
-            self.query(&QueryMsg::SimulateRepay { date, asset, borrower, size: Size::Usdm(usdm) }).await?,
-        )
+        self.query(&QueryMsg::SimulateRepay { date, asset, borrower, size: Size::Usdm(usdm) }).await
     }
 }
 
 impl Planner<'_> {
     /// The health of the loan that the plan leaves, with a notice unless it is safe.
-    async fn health(&mut self, date: u64, asset: &Asset, loan: Loan) -> Result<LoanHealth> {
-        let health = Appraiser::query(self.mars, date).await?.health(asset, loan)?;
+    fn health(&mut self, appraiser: &Appraiser, asset: &Asset, loan: Loan) -> Result<LoanHealth> {
+        let health = appraiser.health(asset, loan)?;
         if health.risk != Risk::Safe && health.liquidation_price.is_some() {
             self.notice(Notice::Unhealthy { asset: asset.clone(), health });
         }

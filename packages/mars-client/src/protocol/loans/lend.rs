@@ -1,6 +1,7 @@
 //! What lenders and providers do. A failed query declines each of these.
 
 use cosmwasm_std::Uint128;
+use futures_util::join;
 use mars_types::RefusalCode;
 use mars_types::fixed_income::{
     Cw20HookMsg, ExecuteMsg, LendReceipt, ProvideReceipt, QueryMsg, SellReceipt, Size,
@@ -32,7 +33,8 @@ impl Loans<'_> {
         terms: &Terms,
     ) -> Planned<Bounded<LendReceipt>> {
         let mut plan = Planner::new(self.mars, &sender.address);
-        let receipt = self.simulate_lend(date, Size::Usdm(usdm)).await?.result().map_err(|refusal| {
+        let (simulation, book) = join!(self.simulate_lend(date, Size::Usdm(usdm)), self.book(date));
+        let receipt = simulation?.result().map_err(|refusal| {
             let no_loans = matches!(refusal.code, RefusalCode::LiquidityShort | RefusalCode::NotFound);
             plan.refuse(refusal, no_loans.then_some(Advice::Provide { date, usdm }))
         })?;
@@ -40,7 +42,7 @@ impl Loans<'_> {
         let deadline = plan.deadline(terms, closing(date));
         let allowance = trade.accrual(now, deadline);
         plan.check_notes(&[trade], allowance, &terms.limits, now).await?;
-        plan.check_bad_debt(date, terms.limits.max_loss).await?;
+        plan.check_bad_debt(book?, terms.limits.max_loss).await?;
         let cost_then = receipt.cost.saturating_add(allowance);
         let affordable = receipt.notes.checked_multiply_ratio(receipt.cost, cost_then).unwrap_or_default();
         let notes = affordable.saturating_sub(terms.margin(&trade));
@@ -81,7 +83,9 @@ impl Loans<'_> {
     ) -> Planned<Provision> {
         let mut plan = Planner::new(self.mars, &sender.address);
         let buying = |buy| QueryMsg::SimulateProvide { date, address: sender.address.clone(), usdm, buy };
-        let needed: ProvideReceipt = plan.receipt(self.query(&buying(None)).await?)?;
+        let unbought = buying(None);
+        let (needed, book) = join!(self.query(&unbought), self.book(date));
+        let needed: ProvideReceipt = plan.receipt(needed?)?;
         // Others may sell first, so it buys slightly more notes than it needs. That leaves less USDM for the pool's shares.
         let buy = needed.bought.saturating_add(tolerated(needed.bought.min(needed.usdm)));
         let receipt: ProvideReceipt = plan.receipt(self.query(&buying(Some(buy))).await?)?;
@@ -89,7 +93,7 @@ impl Loans<'_> {
         let deadline = plan.deadline(terms, closing(date));
         let allowance = trade.accrual(now, deadline);
         plan.check_notes(&[trade], allowance, &terms.limits, now).await?;
-        plan.check_bad_debt(date, terms.limits.max_loss).await?;
+        plan.check_bad_debt(book?, terms.limits.max_loss).await?;
         let margin = |value: Uint128| match terms.slippage {
             Some(slippage) => value.saturating_sub(below(value, slippage)),
             None => tolerated(value).saturating_mul(Uint128::new(2)),

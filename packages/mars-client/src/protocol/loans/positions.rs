@@ -1,13 +1,15 @@
 //! An account's loans, notes and pool shares in all maturities, and what providers earn.
 
 use cosmwasm_std::{Uint128, Uint256};
+use futures_util::try_join;
 use mars_types::fixed_income::{
-    AccountResponse, ClaimReceipt, CollateralResponse, DAY, DateResponse, ForeclosedResponse, Loan,
-    LoanResponse, QueryMsg,
+    AccountResponse, ClaimReceipt, CollateralResponse, DAY, DateResponse, DatesResponse, ForeclosedResponse,
+    Loan, LoanResponse, QueryMsg,
 };
-use mars_types::{AssetAmount, Bps, RefusalCode};
+use mars_types::{Asset, AssetAmount, Bps, RefusalCode};
 use serde::Serialize;
 
+use crate::chain::together;
 use crate::network::names::FIXED_INCOME;
 use crate::protocol::value::{Appraiser, LoanHealth};
 use crate::{Error, Mars, Result};
@@ -57,24 +59,30 @@ pub struct Lending {
 impl Positions {
     /// The contract has no index by account, so this asks every maturity. `now` is the time of the block.
     pub async fn query(mars: &Mars, account: &str, now: u64) -> Result<Self> {
-        let contract = mars.contract(FIXED_INCOME)?;
-        let CollateralResponse { collateral } = mars.loans().collateral().await?;
-        let mut found = Self::default();
-        for market in mars.loans().maturities().await?.dates {
-            let date = market.date;
-            for entry in collateral.iter().filter(|entry| !entry.locked.is_zero() || !entry.debt.is_zero()) {
-                let query =
-                    QueryMsg::Loan { date, asset: entry.asset.clone().into(), borrower: account.into() };
-                let Some(loan) = mars.chain().smart_if_found::<LoanResponse>(contract, &query).await? else {
-                    continue;
-                };
-                let appraiser = Appraiser::query(mars, date).await?;
-                let health = appraiser.health(&loan.asset, Loan { debt: loan.due, ..loan.loan })?;
-                found.loans.push(OwnLoan { date, loan, health });
-            }
-            found.lending.extend(Lending::query(mars, &market, account, now).await?);
-        }
-        Ok(found)
+        let mars = &mars.remembering();
+        let (CollateralResponse { collateral }, DatesResponse { dates, .. }) =
+            try_join!(mars.loans().collateral(), mars.loans().maturities())?;
+        let used = || collateral.iter().filter(|entry| !entry.locked.is_zero() || !entry.debt.is_zero());
+        let loans = dates
+            .iter()
+            .flat_map(|market| used().map(|entry| OwnLoan::query(mars, market.date, &entry.asset, account)));
+        let lending = dates.iter().map(|market| Lending::query(mars, market, account, now));
+        let (loans, lending) = try_join!(together(loans), together(lending))?;
+        Ok(Self {
+            loans: loans.into_iter().flatten().collect(),
+            lending: lending.into_iter().flatten().collect(),
+        })
+    }
+}
+
+impl OwnLoan {
+    async fn query(mars: &Mars, date: u64, asset: &Asset, account: &str) -> Result<Option<Self>> {
+        let query = QueryMsg::Loan { date, asset: asset.clone().into(), borrower: account.into() };
+        let loan = mars.chain().smart_if_found::<LoanResponse>(mars.contract(FIXED_INCOME)?, &query);
+        let Some(loan) = loan.await? else { return Ok(None) };
+        let appraiser = Appraiser::query(mars, date).await?;
+        let health = appraiser.health(&loan.asset, Loan { debt: loan.due, ..loan.loan })?;
+        Ok(Some(Self { date, loan, health }))
     }
 }
 
@@ -102,13 +110,15 @@ impl Lending {
         if now < date {
             return Ok(Some(lending));
         }
-        let claim = mars.loans().simulate_claim(date, address()).await?;
+        let (claim, ForeclosedResponse { foreclosed }) = try_join!(
+            mars.loans().simulate_claim(date, address()),
+            mars.loans().foreclosed(date, address())
+        )?;
         match claim.result() {
             Ok(ClaimReceipt { withdrawn, paid }) => lending.claimable = withdrawn.saturating_add(paid),
             Err(refusal) if refusal.code == RefusalCode::TooSmall => {}
             Err(refusal) => return Err(Error::Internal(format!("a claim would fail: {}", refusal.message))),
         }
-        let ForeclosedResponse { foreclosed } = mars.loans().foreclosed(date, address()).await?;
         for entry in foreclosed {
             // A claim turns pool shares into notes, which have received no collateral yet.
             let pooled = entry.amount.checked_multiply_ratio(lending.pool_notes, market.issued);

@@ -2,6 +2,7 @@
 //! that only explains never stops either.
 
 use cosmwasm_std::Uint128;
+use futures_util::join;
 use mars_types::treasury::{MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{AssetAmount, AssetUnchecked, Refusal, RefusalCode};
 
@@ -39,8 +40,9 @@ impl Treasury<'_> {
         let (mut plan, gift) = (Planner::new(self.mars, &order.sender), order.gift);
         let query =
             QueryMsg::SimulateRedeem { usdm, queue, min_out: limits.min_out, deadline: Some(order.deadline) };
-        let simulation: mars_types::Simulation<RedeemReceipt> = self.query(&query).await?;
-        plan.notices.extend(self.redemption_lag().await);
+        let (simulation, lag) = join!(self.query(&query), self.redemption_lag());
+        let simulation: mars_types::Simulation<RedeemReceipt> = simulation?;
+        plan.notices.extend(lag);
         let receipt = match simulation.result() {
             Ok(receipt) => receipt,
             Err(refusal) => {

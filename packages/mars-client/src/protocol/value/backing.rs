@@ -1,8 +1,9 @@
 //! What backs USDM, at the last reported prices. The treasury's `Solvency` counts an asset without a current price as 0.
 
 use cosmwasm_std::Uint128;
+use futures_util::try_join;
 use mars_types::treasury::{
-    AssetEntry, AssetsResponse, Level, PositionEntry, PositionKind, PositionsResponse,
+    AssetEntry, AssetsResponse, Level, PositionEntry, PositionKind, PositionsResponse, SolvencyResponse,
 };
 use mars_types::{Asset, Bps};
 use serde::Serialize;
@@ -47,14 +48,16 @@ pub struct Reserves {
 }
 
 impl Reserves {
-    /// `supply` is that of USDM. Read it from the same [pinned](Chain::pinned) chain.
-    pub async fn query(mars: &Mars, supply: Uint128) -> Result<Self> {
-        let AssetsResponse { assets } = mars.treasury().assets().await?;
-        let PositionsResponse { positions, .. } = mars.treasury().positions().await?;
+    /// Both at the same block.
+    pub async fn with_solvency(mars: &Mars) -> Result<(SolvencyResponse, Self)> {
+        let mars = &mars.pinned().await?;
+        let treasury = mars.treasury();
+        let (solvency, AssetsResponse { assets }, PositionsResponse { positions, .. }) =
+            try_join!(treasury.solvency(), treasury.assets(), treasury.positions())?;
         let held: Vec<_> = held(&assets, &positions).map(|(entry, _)| entry.asset.clone()).collect();
         let prices = Prices::query(mars, &held).await?;
-        let owed = supply.saturating_sub(pooled(&token(mars.network(), "usdm")?, &positions));
-        Ok(Self::of(&prices, &assets, &positions, owed))
+        let owed = solvency.usdm_supply.saturating_sub(pooled(&token(mars.network(), "usdm")?, &positions));
+        Ok((solvency, Self::of(&prices, &assets, &positions, owed)))
     }
 
     fn of(prices: &Prices, assets: &[AssetEntry], positions: &[PositionEntry], owed: Uint128) -> Self {

@@ -1,6 +1,7 @@
 //! How far a loan is from liquidation.
 
 use cosmwasm_std::{Decimal, Uint128};
+use futures_util::try_join;
 use mars_types::fixed_income::{CollateralEntry, CollateralResponse, DateResponse, Loan, Params};
 use mars_types::{Asset, Bps};
 use serde::Serialize;
@@ -65,10 +66,14 @@ pub struct Appraiser {
 
 impl Appraiser {
     pub async fn query(mars: &Mars, date: u64) -> Result<Self> {
-        let DateResponse { terms: params, .. } = mars.loans().date(date).await?;
-        let CollateralResponse { collateral } = mars.loans().collateral().await?;
-        let assets: Vec<_> = collateral.iter().map(|entry| entry.asset.clone()).collect();
-        Ok(Self { params, collateral, prices: Prices::query(mars, &assets).await? })
+        let priced = async {
+            let CollateralResponse { collateral } = mars.loans().collateral().await?;
+            let assets: Vec<_> = collateral.iter().map(|entry| entry.asset.clone()).collect();
+            Ok((collateral, Prices::query(mars, &assets).await?))
+        };
+        let (DateResponse { terms: params, .. }, (collateral, prices)) =
+            try_join!(mars.loans().date(date), priced)?;
+        Ok(Self { params, collateral, prices })
     }
 
     pub fn health(&self, asset: &Asset, loan: Loan) -> Result<LoanHealth> {

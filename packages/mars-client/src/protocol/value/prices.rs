@@ -7,6 +7,7 @@ use mars_types::oracle::{self, ActionKind, InspectResponse};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, RefusalCode};
 use serde::{Deserialize, Serialize};
 
+use crate::chain::together;
 use crate::trade::token;
 use crate::{Error, Mars, Result};
 
@@ -113,11 +114,8 @@ impl Prices {
     pub async fn query(mars: &Mars, assets: &[Asset]) -> Result<Self> {
         let (mut prices, usdm) = (Self::default(), token(mars.network(), "usdm")?);
         let others: BTreeSet<&Asset> = assets.iter().filter(|asset| **asset != usdm).collect();
-        for asset in others {
-            if let Some(price) = LastPrice::query(mars, asset).await? {
-                prices.0.insert(asset.clone(), price);
-            }
-        }
+        let found = together(others.iter().map(|asset| LastPrice::query(mars, asset))).await?;
+        prices.0.extend(others.into_iter().zip(found).filter_map(|(asset, it)| Some((asset.clone(), it?))));
         prices.insert(usdm, USDM_DECIMALS, Decimal::one());
         Ok(prices)
     }

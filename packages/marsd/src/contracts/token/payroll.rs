@@ -3,6 +3,8 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use futures_util::join;
+use mars_client::chain::together;
 use mars_client::coins::Lookup;
 use mars_client::payroll::{DAYS, History, wait_for_turn};
 use mars_client::plan::Reason;
@@ -59,26 +61,29 @@ impl Pay {
 
     async fn pay(&self, context: &Context, payroll: &Payroll) -> Outcome {
         let (sender, lookup) = (self.tx.sender(context)?, self.tx.flags.lookup());
-        let history = self.tx.history(context).await?;
+        let shortages = async {
+            if lookup == Lookup::Nothing {
+                Ok(vec![])
+            } else {
+                payroll.shortages(context, sender.as_ref()).await
+            }
+        };
+        let transfers = payroll.table.rows.iter().map(|row| transfer(context, sender.as_ref(), row, lookup));
+        let (history, shortages, messages) = join!(self.tx.history(context), shortages, together(transfers));
+        let history = history?;
         context.notify(history.notice.as_slice());
         history.require_new(&self.tx.flags.note).map_err(|reason| context.declined(*reason))?;
         // The chain would only report the row at which the money runs out.
-        if lookup != Lookup::Nothing
-            && let Some((total, balance)) = payroll.shortages(context, sender.as_ref()).await?.pop()
-        {
+        if let Some((total, balance)) = shortages?.pop() {
             return Err(context.declined(Reason::ListExceedsFunds {
                 total: total.clone(),
                 payer: sender.to_string(),
                 balance,
             }));
         }
-        let mut messages = vec![];
-        for payment in &payroll.table.rows {
-            messages.push(transfer(context, sender.as_ref(), payment, lookup).await?);
-        }
         let shown = preview(context, payroll, &history);
         let draft =
-            Draft::of(messages).expecting(shown.clone()).with_receipt(move |_, _| Some(shown.clone()));
+            Draft::of(messages?).expecting(shown.clone()).with_receipt(move |_, _| Some(shown.clone()));
         let tx = TxArgs { max_sequence: history.sequence, ..self.tx.clone() };
         submit(context, &tx.accepting(self.payroll.gifts.resolve(context)?), draft).await
     }

@@ -1,6 +1,7 @@
 //! The treasury's balance sheet, with its assets at the last reported prices.
 
 use cosmwasm_std::Uint128;
+use futures_util::try_join;
 use mars_client::protocol::value::{Holding, Reserves, Status};
 use mars_format::figures::{decimal, percent, price_status, span, usd, utc};
 use mars_inspect::treasury::backing::{coverage, partial_sum, total};
@@ -32,10 +33,9 @@ impl Solvency {
     pub async fn query(context: &Context) -> Result<Self, Failure> {
         context.network_file()?;
         let context = &context.pinned().await?;
-        let mut response = context.treasury().solvency().await?;
-        let backing = Reserves::query(context, response.usdm_supply).await?;
+        let ((mut response, backing), reserve_limits) =
+            try_join!(Reserves::with_solvency(context), reserve_limits::query(context))?;
         let at_lowest_prices = std::mem::replace(&mut response.coverage, backing.coverage);
-        let reserve_limits = reserve_limits::query(context).await?;
         Ok(Self { response, at_lowest_prices, backing, reserve_limits })
     }
 
