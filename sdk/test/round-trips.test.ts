@@ -36,7 +36,13 @@ test("a payment waits for its reads and for one simulation, and asks nothing twi
   expect(new Set(asked).size).toBe(asked.length);
 });
 
-test("a call of the treasury counts its assets during the simulation", async () => {
+test.each([
+  { contract: "mars1treasury", msg: { mint: {} } },
+  {
+    contract: "mars1wbtc",
+    msg: { send: { contract: "mars1treasury", amount: "1", msg: btoa('{"mint":{}}') } },
+  },
+])("a mint through $contract counts the treasury's assets once, during the simulation", async (call) => {
   const minted = message([1, message([2, 50_000])], [2, message([3, message([1, "wasm-mars_mint"])])]);
   const results: Record<string, Uint8Array> = {
     Simulate: minted,
@@ -44,10 +50,11 @@ test("a call of the treasury counts its assets during the simulation", async () 
   };
   const { mars, sender } = await chain(includes({ code: 0 }), (request) => {
     const result = results[nameOf(request)];
-    return result && abci(result, 1);
+    // The chain has moved on since the first reads.
+    return result && abci(result, Number(request.params.height ?? 2));
   });
   const trips = distant();
-  const { gas } = await plan(mars, sender.address, [{ contract: "mars1treasury", msg: { mint: {} } }], {
+  const { gas } = await plan(mars, sender.address, [call], {
     extraGas: 0,
   });
   // The simulation, the fee, and the close of an epoch with two assets.

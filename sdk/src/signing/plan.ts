@@ -143,8 +143,12 @@ async function withConversions(
 /** Counts the treasury's assets. A call of the treasury will probably need that, so it asks during the simulation. */
 function assetCounter(network: Network, { state }: Snapshot, wanted: Message[]): () => Promise<number> {
   const count = async () => (await state.query(network.query("treasury", { assets: {} }))).assets.length;
-  const treasury = network.has("treasury") && network.address("treasury");
-  if (!wanted.some((message) => "contract" in message && message.contract === treasury)) return count;
+  const callsTreasury = (message: Message) => {
+    if (!("contract" in message)) return false;
+    const { send }: { send?: { contract?: string } } = message.msg;
+    return network.contractAt(send?.contract ?? message.contract) === "treasury";
+  };
+  if (!wanted.some(callsTreasury)) return count;
   const early = count();
   early.catch(() => {});
   return () => early;

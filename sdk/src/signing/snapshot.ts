@@ -37,17 +37,18 @@ export async function checkChain(rpc: Rpc, network: Network): Promise<{ time: nu
 export async function snapshot(rpc: Rpc, network: Network, sender: string, since: number): Promise<Snapshot> {
   const checked = checkChain(rpc, network);
   const found = accountSince(rpc, sender, since);
-  const state = inBlockOf(rpc, found);
+  const early = inBlockOf(rpc, found);
   const [{ value: account, height }, now, coins, tokens, prices] = await Promise.all([
     found,
     timeAfter(rpc, network, () => checked),
-    state.query(bankBalances(sender, network)),
-    tokensOf(state, network, sender),
-    gasPrices(state, network),
+    early.query(bankBalances(sender, network)),
+    tokensOf(early, network, sender),
+    gasPrices(early, network),
     checked,
     // Another chain explains any other failure.
   ]).finally(() => checked);
   const holdings = tokens.map((each) => ({ ...each, coins: coins.get(each.denom) ?? 0n }));
+  const state: Querier = { query: async (query) => (await runQuery(rpc, query, height)).value };
   return { account, height, now, coins, holdings, prices, state };
 }
 
