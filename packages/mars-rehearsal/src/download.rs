@@ -4,6 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::CosmosMsg;
+use futures_util::try_join;
+use mars_client::chain::together;
 use mars_client::chain::{Chain, storage};
 use mars_client::io::http;
 use mars_client::io::json::json_of;
@@ -122,9 +124,9 @@ impl Download {
         progress(&format!("copying block {height} from {}", http::redact(mars.chain().node())));
         let mut wanted = Mentions::default();
         wanted.add(mars.prefix(), &json_of(&messages)?);
-        let (time, named) = (mars.chain().block_time().await?, wanted.addresses.clone());
+        let named = wanted.addresses.clone();
+        let (time, pools) = try_join!(mars.chain().block_time(), add_protocol(mars, &mut wanted))?;
         let mut download = Self { height, time, named, ..Self::default() };
-        let pools = add_protocol(mars, &mut wanted).await?;
         download.add_addresses(mars, &wanted, &Selection::new(&pools), progress).await?;
         for (name, listed) in &mars.network_file()?.mars.contracts {
             if !download.contracts.contains_key(&listed.address) {
@@ -135,14 +137,13 @@ impl Download {
             }
         }
         wanted.codes.extend(download.contracts.values().map(|contract| contract.info.code_id));
-        download.add_codes(mars.chain(), wanted.codes).await?;
-        for denom in wanted.denoms.into_iter().filter(|denom| mars.token_behind(denom).is_some()) {
-            let supply: QuerySupplyOfResponse = mars
-                .chain()
-                .query("/cosmos.bank.v1beta1.Query/SupplyOf", &QuerySupplyOfRequest { denom })
-                .await?;
-            download.supplies.extend(supply.amount);
-        }
+        let supplies = wanted.denoms.into_iter().filter(|denom| mars.token_behind(denom).is_some());
+        let supplies = supplies.map(|denom| async move {
+            let (path, request) = ("/cosmos.bank.v1beta1.Query/SupplyOf", QuerySupplyOfRequest { denom });
+            mars.chain().query::<_, QuerySupplyOfResponse>(path, &request).await
+        });
+        let ((), supplies) = try_join!(download.add_codes(mars.chain(), wanted.codes), together(supplies))?;
+        download.supplies.extend(supplies.into_iter().filter_map(|supply| supply.amount));
         Ok(download)
     }
 
@@ -158,11 +159,18 @@ impl Download {
         pools: &Selection,
         progress: &Progress<'_>,
     ) -> Result<(), Error> {
-        for address in &wanted.addresses {
-            let Some(info) = contract_info(mars.chain(), address).await? else {
-                self.accounts.insert(address.clone(), account(mars.chain(), address).await?);
-                continue;
-            };
+        let (chain, mut contracts, mut others) = (mars.chain(), vec![], vec![]);
+        let infos = together(wanted.addresses.iter().map(|address| contract_info(chain, address))).await?;
+        for (address, info) in wanted.addresses.iter().zip(infos) {
+            match info {
+                Some(info) => contracts.push((address, info)),
+                None => others.push(address),
+            }
+        }
+        let accounts = others.into_iter().map(|address| async move {
+            account(chain, address).await.map(|account| (address.clone(), account))
+        });
+        let contracts = contracts.into_iter().map(|(address, info)| async move {
             let (name, mut reported) = (mars.name(address), 0);
             let seek = |key: &[u8]| Some(if name == SWAP { pools.seek(key) } else { key.into() });
             let report = |entries: usize| {
@@ -171,11 +179,15 @@ impl Download {
                     progress(&format!("  {name}: {} so far", count(length(entries), "record")));
                 }
             };
-            let state = storage::scan(mars.chain(), address, storage::MAX_PAGE, seek, report).await?;
-            let coins =
-                mars.chain().balances_including(address, || wanted.denoms.iter().cloned().collect()).await?;
-            self.contracts.insert(address.clone(), Instance { info, state, coins });
-        }
+            let (state, coins) = try_join!(
+                storage::scan(chain, address, storage::MAX_PAGE, seek, report),
+                chain.balances_including(address, || wanted.denoms.iter().cloned().collect()),
+            )?;
+            Ok((address.clone(), Instance { info, state, coins }))
+        });
+        let (accounts, contracts) = try_join!(together(accounts), together(contracts))?;
+        self.accounts.extend(accounts);
+        self.contracts.extend(contracts);
         Ok(())
     }
 
@@ -224,14 +236,14 @@ async fn add_protocol(mars: &Mars, wanted: &mut Mentions) -> Result<Vec<PoolResp
         (ORACLE, json!({"sources": {"limit": oracle::MAX_ASSETS}})),
         (INCENTIVES, json!({"pools": {}})),
     ];
-    for (name, query) in configs.into_iter().chain(lists) {
-        if let Ok(contract) = network.contract(name)
-            && let Some(settings) = unless_broken(mars.chain().smart(&contract.address, &query).await)?
-        {
-            wanted.add(mars.prefix(), &settings);
-        }
-    }
-    let mut pools = unless_broken(pools::known(mars, &[]).await)?.unwrap_or_default();
+    let queries = configs.into_iter().chain(lists);
+    let settings = queries.filter_map(|(name, query)| Some((network.contract(name).ok()?, query))).map(
+        |(contract, query)| async move { unless_broken(mars.chain().smart(&contract.address, &query).await) },
+    );
+    let (settings, pools) =
+        try_join!(together(settings), async { unless_broken(pools::known(mars, &[]).await) })?;
+    settings.iter().flatten().for_each(|settings| wanted.add(mars.prefix(), settings));
+    let mut pools = pools.unwrap_or_default();
     for &pool in &wanted.pools {
         if pools.iter().all(|known| known.pool != pool) {
             let swap = mars.contract(SWAP)?;

@@ -1,6 +1,7 @@
 //! An account's spendable balance.
 
 use cosmwasm_std::Uint128;
+use futures_util::try_join;
 use mars_types::AssetUnchecked;
 
 use crate::{Mars, Result};
@@ -17,14 +18,16 @@ pub struct Funds {
 
 impl Funds {
     pub async fn query(mars: &Mars, account: &str, asset: &AssetUnchecked) -> Result<Self> {
-        let balance = mars.coins().balance(mars.chain(), account, asset).await?;
         let denom = mars.coins().denom(asset);
-        let fee = match mars.network().fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref()) {
-            Some(fee) if mars.chain().balance(account, &fee.denom).await?.amount != "0" => {
-                fee.gas_price()?.times(TRADE_GAS)?
+        let fee = async {
+            match mars.network().fees.fee_tokens.iter().find(|fee| Some(&fee.denom) == denom.as_ref()) {
+                Some(fee) if mars.chain().balance(account, &fee.denom).await?.amount != "0" => {
+                    fee.gas_price()?.times(TRADE_GAS)
+                }
+                _ => Ok(Uint128::zero()),
             }
-            _ => Uint128::zero(),
         };
+        let (balance, fee) = try_join!(mars.coins().balance(mars.chain(), account, asset), fee)?;
         Ok(Self { balance, fee })
     }
 

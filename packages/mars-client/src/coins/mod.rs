@@ -18,14 +18,15 @@ use cosmwasm_std::Uint128;
 use cw20::BalanceResponse;
 use futures_util::future::join_all;
 use futures_util::{join, try_join};
-use mars_types::AssetUnchecked;
 use mars_types::token::{ExecuteMsg, QueryMsg};
+use mars_types::{AssetUnchecked, treasury};
 use serde_json::Value;
 
 pub use self::fee::Affordable;
 pub use self::funds::Funds;
 pub use self::price_limit::max_gas_price;
 use crate::chain::{Chain, together};
+use crate::network::names::TREASURY;
 use crate::network::{Asset, Network};
 use crate::tx::{Signer, TxOptions, authz, message};
 use crate::{Error, Result};
@@ -172,7 +173,10 @@ impl<'a> Coins<'a> {
             });
         let (fees, holdings) =
             (join_all(fees), join_all(self.pairs().map(|pair| pair.holding(chain, signer))));
-        let _ = join!(chain.status(), chain.account(signer), fees, holdings);
+        // The gas limit of a call to the treasury depends on its assets.
+        let treasury = self.network.contract(TREASURY).ok();
+        let assets = treasury.map(|it| chain.smart::<Value>(&it.address, &treasury::QueryMsg::Assets {}));
+        let _ = join!(chain.status(), chain.account(signer), fees, holdings, join_all(assets));
     }
 
     /// Adds the conversions that `messages` need, and those that let their payees spend what they receive.

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use cosmwasm_std::{CosmosMsg, Uint128, WasmMsg};
+use futures_util::try_join;
 use mars_types::oracle::{self, SourceUnchecked, SourcesResponse};
 use mars_types::treasury::{self, AssetsResponse, ConfigResponse, MintLimit, Params, SolvencyResponse};
 use mars_types::{AssetUnchecked, Bps, Contract};
@@ -78,16 +79,19 @@ impl Backing {
     /// Queries the contracts at these addresses.
     pub async fn query(chain: &Chain, treasury: &str, oracle: &str) -> Result<Self> {
         let mut backing = Self::default();
-        let config: ConfigResponse = chain.smart(treasury, &treasury::QueryMsg::Config {}).await?;
+        let query = oracle::QueryMsg::Sources { start_after: None, limit: PAGE };
+        let (config, AssetsResponse { assets }, SourcesResponse { sources }) = try_join!(
+            chain.smart::<ConfigResponse>(treasury, &treasury::QueryMsg::Config {}),
+            chain.smart(treasury, &treasury::QueryMsg::Assets {}),
+            chain.smart(oracle, &query),
+        )?;
         let MintLimit { rate, floor } = config.params.mint_limit;
         backing.set_limit(Some(rate), Some(floor));
-        let AssetsResponse { assets } = chain.smart(treasury, &treasury::QueryMsg::Assets {}).await?;
         for entry in assets {
             set(&mut backing.held, entry.asset.clone().into(), !entry.held.is_zero());
             backing.set_cap(entry.asset.into(), entry.cap);
         }
-        let query = oracle::QueryMsg::Sources { start_after: None, limit: PAGE };
-        for entry in chain.smart::<SourcesResponse>(oracle, &query).await?.sources {
+        for entry in sources {
             backing.set_fixed(entry.asset.into(), matches!(entry.source, oracle::Source::Fixed { .. }));
         }
         Ok(backing)
@@ -101,10 +105,11 @@ impl Backing {
     /// Also queries the reserve.
     pub async fn with_reserve(self, mars: &Mars) -> Result<Self> {
         let treasury = mars.contract("treasury")?;
-        let SolvencyResponse { reserve: xms, .. } = mars.treasury().solvency().await?;
-        let limits = crate::protocol::older::reserve_limits(mars.chain(), treasury)
-            .await?
-            .and_then(|response| response.limits);
+        let (SolvencyResponse { reserve: xms, .. }, limits) = try_join!(
+            mars.treasury().solvency(),
+            crate::protocol::older::reserve_limits(mars.chain(), treasury)
+        )?;
+        let limits = limits.and_then(|response| response.limits);
         let limits = limits.map(|set| Limits { per_day: set.per_day.capacity, per_usdm: set.per_usdm });
         Ok(Self { reserve: Some(Reserve { xms, limits }), ..self })
     }

@@ -3,6 +3,7 @@
 use cosmrs::Any;
 use cosmrs::proto::cosmos::base::v1beta1::Coin;
 use cosmwasm_std::{BankMsg, Binary, CosmosMsg, WasmMsg};
+use futures_util::join;
 use serde_json::Value;
 
 use crate::chain::Chain;
@@ -38,13 +39,14 @@ pub async fn dry_run(chain: &Chain, dao: &str, messages: &[CosmosMsg]) -> Result
             return Ok(DryRun { outcome: Simulated::Unknown, text });
         }
     };
-    let height = chain.status().await?.height;
     let all = match messages.len() {
         0 => return Ok(DryRun { outcome: Simulated::Succeeds, text: "no messages".into() }),
         1 => "the message succeeds".into(),
         count => format!("all {count} messages succeed"),
     };
-    match tx::simulate_for_contract(chain, &messages).await {
+    let (status, simulation) = join!(chain.status(), tx::simulate_for_contract(chain, &messages));
+    let height = status?.height;
+    match simulation {
         Ok(gas) => {
             let text = format!("after block {height} {all}, with gas {gas}");
             Ok(DryRun { outcome: Simulated::Succeeds, text })

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use crate::chain::Chain;
 use crate::chain::governance::Proposal;
+use crate::chain::together;
 use crate::network::Network;
 use crate::protocol::list::PAGE;
 use crate::{Kind, Mars, Result};
@@ -47,13 +48,17 @@ pub fn listed(network: &Network) -> Vec<Delegator> {
 pub async fn all(mars: &Mars) -> Result<Vec<Delegator>> {
     let (contracts, mut all) = (&mars.network().mars.contracts, listed(mars.network()));
     let Some(dao) = contracts.get(Contract::Governance.info().key) else { return Ok(all) };
-    for address in mars.chain().contracts_by_creator(&dao.address).await? {
-        if contracts.values().any(|known| known.address == address) {
-            continue;
+    let mut created = mars.chain().contracts_by_creator(&dao.address).await?;
+    created.retain(|address| contracts.values().all(|known| known.address != *address));
+    let labels = created.iter().map(|address| async move {
+        if !mars.chain().claims_to_be(address, Contract::Delegator).await? {
+            return Ok(None);
         }
-        if mars.chain().claims_to_be(&address, Contract::Delegator).await? {
-            let name = name(&mars.chain().contract_info(&address).await?.label, &address, &all);
-            all.push(Delegator { name, address });
+        mars.chain().contract_info(address).await.map(|info| Some(info.label))
+    });
+    for (label, address) in together(labels).await?.into_iter().zip(created) {
+        if let Some(label) = label {
+            all.push(Delegator { name: name(&label, &address, &all), address });
         }
     }
     Ok(all)

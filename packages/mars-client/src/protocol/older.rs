@@ -13,7 +13,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::chain::Chain;
+use crate::chain::{Chain, together};
 use crate::{Error, Result};
 
 pub const OLDEST_SUPPORTED: &str = "0.23.0";
@@ -25,9 +25,9 @@ pub const MIGRATED_TOGETHER: [&str; 5] = ["oracle", "fixed-income", "treasury", 
 /// Which of these contracts, by name and address, are too old, and how to upgrade them. None if all are supported. A
 /// deployment has mixed versions between two proposals, so each is asked.
 pub async fn unsupported(chain: &Chain, contracts: &[(&str, &str)]) -> Result<Option<String>> {
+    let versions = together(contracts.iter().map(|(_, address)| chain.contract_version(address))).await?;
     let mut found = vec![];
-    for (name, address) in contracts {
-        let version = chain.contract_version(address).await?;
+    for ((name, _), version) in contracts.iter().zip(versions) {
         found.extend(version.filter(|it| is_before(it, OLDEST_SUPPORTED)).map(|it| format!("{name} {it}")));
     }
     Ok((!found.is_empty()).then(|| {

@@ -146,6 +146,20 @@ async fn by_id(chain: &Chain, swap: &str, ids: &BTreeSet<u32>) -> Result<Vec<Poo
     Ok(pools)
 }
 
+/// The [`known`] pools, with their pause switches.
+pub(crate) async fn known_with_pauses(
+    mars: &Mars,
+    traded: &[AssetUnchecked],
+) -> Result<(Vec<PoolResponse>, Vec<PauseEntry<Switch>>)> {
+    let (mars, swap) = (&mars.remembering(), mars.contract("swap")?);
+    let both = async {
+        let pools = known(mars, traded).await?;
+        let pauses = pauses(mars.chain(), swap, &pools).await?;
+        Ok((pools, pauses))
+    };
+    mars.chain().reading_ahead(switches(mars.chain(), swap, &[1].into()), both).await
+}
+
 /// The pause switches of these pools.
 pub async fn pauses(chain: &Chain, swap: &str, pools: &[PoolResponse]) -> Result<Vec<PauseEntry<Switch>>> {
     switches(chain, swap, &pools.iter().map(|pool| pool.pool).collect()).await
@@ -162,8 +176,8 @@ pub(crate) async fn watched_switches(mars: &Mars) -> Result<Vec<PauseEntry<Switc
 }
 
 async fn switches(chain: &Chain, swap: &str, ids: &BTreeSet<u32>) -> Result<Vec<PauseEntry<Switch>>> {
-    let pages = spans(ids).into_iter().map(|(after, limit)| async move {
-        let query = QueryMsg::Pauses { start_after: Some(after), limit: Some(limit) };
+    let pages = spans(ids).into_iter().map(|(after, _)| async move {
+        let query = QueryMsg::Pauses { start_after: Some(after), limit: Some(SPAN) };
         chain.smart::<PausesResponse<Switch>>(swap, &query).await.map(|page| page.pauses)
     });
     let mut all = together(pages).await?.concat();

@@ -20,7 +20,7 @@ pub mod warnings;
 use std::fmt;
 
 use cosmwasm_std::{Addr, Uint128};
-use futures_util::future::join;
+use futures_util::future::{join, join_all, join3};
 use mars_types::{Asset, AssetAmount, AssetUnchecked, Refusal, Simulation};
 use serde::Serialize;
 
@@ -138,9 +138,18 @@ pub async fn ways(mars: &Mars, pays: &Amount, wanted: &network::Asset) -> Result
         (&AssetAmount { asset: trusted(offer.clone()), amount: pays.value }, &trusted(ask.clone()));
     let quotes =
         async { compare(mars, pays, wanted, quote_swap(mars, &offer, &ask, goal).await?.as_ref()).await };
-    let priced = [pays.asset.clone(), wanted.clone()];
-    let without_pools = join(compare(mars, pays, wanted, None), Prices::query(mars, &priced));
-    mars.chain().reading_ahead(without_pools, quotes).await
+    mars.chain().reading_ahead(read_ahead(mars, &pays.asset, wanted, Some(pays.amount)), quotes).await
+}
+
+/// Reads what valuing a trade will need, whatever the pools offer. With the `amount` that it pays, that includes the
+/// treasury's offers.
+pub(crate) async fn read_ahead(mars: &Mars, pays: &Asset, wanted: &Asset, amount: Option<Uint128>) {
+    let assets = [pays.clone(), wanted.clone()];
+    let may_mint = token(mars.network(), "usdm").is_ok_and(|usdm| usdm == *wanted);
+    let coverage = may_mint.then(|| treasury::coverage(mars));
+    let pays = amount.map(|amount| AssetAmount { asset: pays.clone(), amount });
+    let offers = pays.as_ref().map(|pays| compare(mars, pays, wanted, None));
+    let _ = join3(Prices::query(mars, &assets), join_all(coverage), join_all(offers)).await;
 }
 
 /// Like [`trade`], for a caller that has already quoted the pools.

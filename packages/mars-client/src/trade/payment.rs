@@ -59,7 +59,9 @@ impl Sources {
 
 /// Quotes a mint and a swap that yield `due` uusdm, the cheaper first. The quotes have no [margin](with_margin).
 pub async fn compare_payments(mars: &Mars, asset: &AssetUnchecked, due: Uint128) -> Result<Comparison> {
-    Sources::smallest(mars, asset, due).await?.compare(mars).await
+    let (mars, pays, usdm) = (&mars.remembering(), trusted(asset.clone()), token(mars.network(), "usdm")?);
+    let compared = async { Sources::smallest(mars, asset, due).await?.compare(mars).await };
+    mars.chain().reading_ahead(super::read_ahead(mars, &pays, &usdm, None), compared).await
 }
 
 /// What to send for a quoted payment, so that it still succeeds if the price slips. It is at most `max`.

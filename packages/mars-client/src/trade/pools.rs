@@ -48,9 +48,7 @@ pub async fn quote_swap(
     ask: &AssetUnchecked,
     goal: Goal,
 ) -> Result<Option<SwapQuote>> {
-    let swap = mars.contract("swap")?;
-    let pools = pools::known(mars, &[offer.clone(), ask.clone()]).await?;
-    let pauses = pools::pauses(mars.chain(), swap, &pools).await?;
+    let (pools, pauses) = pools::known_with_pauses(mars, &[offer.clone(), ask.clone()]).await?;
     let mut refused = None;
     for candidate in route::candidates(&pools, &pauses, offer, ask, goal) {
         let (offer, route) = (offer.clone(), candidate.hops);

@@ -5,6 +5,7 @@ use mars_types::treasury::{BasketTerms, EpochResponse, MintReceipt, QueryMsg, Re
 use mars_types::{Asset, AssetAmount, Refusal, RefusalCode, Simulation};
 
 use super::{Attempt, Coverage, Offer, Prices, Unavailable, Way, offered, token};
+use crate::chain::together;
 use crate::protocol::value::Reserves;
 use crate::{Mars, Result};
 
@@ -19,25 +20,34 @@ pub async fn offers(mars: &Mars, pays: &AssetAmount, wanted: &Asset) -> Result<V
     let (usdm, xms) = (token(mars.network(), "usdm")?, token(mars.network(), "xms")?);
     let only = |amount: Uint128| vec![AssetAmount { asset: wanted.clone(), amount }];
     let (amount, min_out, deadline) = (pays.amount, None, None);
-    let mut results = Vec::new();
-    if *wanted == usdm && pays.asset != xms {
-        let query = QueryMsg::SimulateMint { asset: pays.asset.clone().into(), amount, min_out, deadline };
-        let simulation: Simulation<MintReceipt> = mars.treasury().query(&query).await?;
-        results.push(offered(Way::Mint, simulation, |receipt| only(receipt.usdm)));
-    }
-    if pays.asset == usdm && *wanted == xms {
-        let query = QueryMsg::SimulateRedeem { usdm: amount, queue: false, min_out, deadline };
-        let simulation: Simulation<RedeemReceipt> = mars.treasury().query(&query).await?;
-        results.push(offered(Way::Redeem, simulation, |receipt| only(receipt.xms)));
-    }
-    if pays.asset == usdm {
-        let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: NEVER, recipient: None };
-        let simulation = mars.treasury().simulate_claim_basket(None, Some(amount), basket).await?;
-        let Simulation { receipt, refusal } = simulation;
-        let offer = receipt.map(|receipt| Offer::exit(mars.network(), &receipt)).transpose()?;
-        results.push(offer.ok_or_else(|| Unavailable::new(Way::Exit, refusal)));
-    }
-    Ok(results)
+    let offer = |way| async move {
+        let treasury = mars.treasury();
+        Ok(match way {
+            Way::Mint => {
+                let asset = pays.asset.clone().into();
+                let simulation =
+                    treasury.query(&QueryMsg::SimulateMint { asset, amount, min_out, deadline }).await?;
+                offered(way, simulation, |receipt: MintReceipt| only(receipt.usdm))
+            }
+            Way::Redeem => {
+                let query = QueryMsg::SimulateRedeem { usdm: amount, queue: false, min_out, deadline };
+                offered(way, treasury.query(&query).await?, |receipt: RedeemReceipt| only(receipt.xms))
+            }
+            _ => {
+                let basket = BasketTerms { min_out: vec![], skip: vec![], deadline: NEVER, recipient: None };
+                let Simulation { receipt, refusal } =
+                    treasury.simulate_claim_basket(None, Some(amount), basket).await?;
+                let offer = receipt.map(|receipt| Offer::exit(mars.network(), &receipt)).transpose()?;
+                offer.ok_or_else(|| Unavailable::new(way, refusal))
+            }
+        })
+    };
+    let ways = [
+        (Way::Mint, *wanted == usdm && pays.asset != xms),
+        (Way::Redeem, pays.asset == usdm && *wanted == xms),
+        (Way::Exit, pays.asset == usdm),
+    ];
+    together(ways.into_iter().filter(|(_, applies)| *applies).map(|(way, _)| offer(way))).await
 }
 
 /// None while there is no USDM to cover.

@@ -1,9 +1,10 @@
 //! Queries what is needed to describe messages.
 
-use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, btree_set};
 
 use cosmwasm_std::CosmosMsg;
+use futures_util::try_join;
+use mars_client::chain::together;
 use mars_client::proto::cosmwasm::wasm::v1::ContractInfo;
 use mars_client::recipient::{Check, Risk};
 use mars_client::{Error, Kind, Mars};
@@ -46,61 +47,73 @@ impl Facts {
         messages: &[CosmosMsg],
         is_upcoming: bool,
     ) -> Result<(), Error> {
-        let check = Check::new(mars.network()).on(Some(mars.chain()));
-        for draft in
-            describe_all(mars, &mut Self { sender: self.sender.clone(), ..Self::default() }, messages)
-        {
-            for id in draft.code_ids {
-                if self.checksums.contains_key(&id) {
-                    continue;
-                }
-                let code = existing(mars.chain().code(id).await)?;
-                self.checksums.extend(code.map(|(code, _)| (id, hex::encode(code.data_hash))));
-            }
-            for address in draft.delegators {
-                if let Entry::Vacant(entry) = self.staked.entry(address) {
-                    let config: Option<delegator::ConfigResponse> =
-                        existing(mars.chain().smart(entry.key(), &delegator::QueryMsg::Config {}).await)?;
-                    entry.insert(config.map(|config| config.asset.into()));
-                }
-            }
-            if !is_upcoming {
-                continue;
-            }
-            for recipient in draft.recipients.iter().filter(|it| check.known_risk(it).is_none()) {
-                self.risks.extend(check.risk(recipient).await?.map(|risk| (recipient.address.clone(), risk)));
-            }
-            for query in draft.queries {
-                let Entry::Vacant(entry) = self.responses.entry(query) else { continue };
-                let (address, query) = entry.key();
+        let drafts =
+            describe_all(mars, &mut Self { sender: self.sender.clone(), ..Self::default() }, messages);
+        let (chain, upcoming) = (mars.chain(), if is_upcoming { drafts.as_slice() } else { &[] });
+        let codes =
+            missing(&self.checksums, drafts.iter().flat_map(|it| &it.code_ids)).map(|id| async move {
+                let code = existing(chain.code(*id).await)?;
+                Ok::<_, Error>(code.map(|(code, _)| (*id, hex::encode(code.data_hash))))
+            });
+        let staked =
+            missing(&self.staked, drafts.iter().flat_map(|it| &it.delegators)).map(|address| async move {
+                let config: Option<delegator::ConfigResponse> =
+                    existing(chain.smart(address, &delegator::QueryMsg::Config {}).await)?;
+                Ok((address.clone(), config.map(|config| config.asset.into())))
+            });
+        let check = &Check::new(mars.network()).on(Some(chain));
+        let recipients = upcoming.iter().flat_map(|it| &it.recipients);
+        let risks = recipients.filter(|it| check.known_risk(it).is_none()).map(|it| check.risk(it));
+        let responses =
+            missing(&self.responses, upcoming.iter().flat_map(|it| &it.queries)).map(|key| async move {
+                let (address, query) = key;
                 let query: Value = serde_json::from_str(query).unwrap_or_default();
                 // A contract that cannot be queried may be the very one that a proposal repairs.
-                let response = match mars.chain().smart(address, &query).await {
-                    Err(error @ Error::Unreachable { .. }) => return Err(error),
-                    response => response.ok(),
-                };
-                entry.insert(response);
-            }
-            for address in draft.contracts {
-                if let Entry::Vacant(entry) = self.contracts.entry(address)
-                    && let Ok(info) = mars.chain().contract_info(entry.key()).await
-                {
-                    entry.insert(info);
+                match chain.smart(address, &query).await {
+                    Err(error @ Error::Unreachable { .. }) => Err(error),
+                    response => Ok((key.clone(), response.ok())),
                 }
-            }
-            if self.routes.is_none() && !draft.routes.is_empty() {
-                let found: Option<RoutesResponse> = existing(mars.hyperlane().routes().await)?;
-                self.routes = found.map(|found| {
-                    found.routes.into_iter().map(|route| (route.terms.domain, route.terms)).collect()
-                });
-            }
-            for merchant in draft.merchants {
-                let shop: Option<MerchantResponse> = existing(mars.payments().merchant(merchant).await)?;
-                self.merchants.extend(shop.map(|shop| (merchant, shop.details)));
-            }
+            });
+        let contracts = missing(&self.contracts, upcoming.iter().flat_map(|it| &it.contracts)).map(
+            |address| async move {
+                Ok(chain.contract_info(address).await.ok().map(|info| (address.clone(), info)))
+            },
+        );
+        let merchants =
+            missing(&self.merchants, upcoming.iter().flat_map(|it| &it.merchants)).map(|id| async move {
+                let shop: Option<MerchantResponse> = existing(mars.payments().merchant(*id).await)?;
+                Ok(shop.map(|shop| (*id, shop.details)))
+            });
+        let (codes, staked, risks, responses, contracts, merchants) = try_join!(
+            together(codes),
+            together(staked),
+            together(risks),
+            together(responses),
+            together(contracts),
+            together(merchants),
+        )?;
+        self.checksums.extend(codes.into_iter().flatten());
+        self.staked.extend(staked);
+        self.risks.extend(risks.into_iter().flatten().map(|risk| (risk.recipient.address.clone(), risk)));
+        self.responses.extend(responses);
+        self.contracts.extend(contracts.into_iter().flatten());
+        self.merchants.extend(merchants.into_iter().flatten());
+        if self.routes.is_none() && upcoming.iter().any(|it| !it.routes.is_empty()) {
+            let found: Option<RoutesResponse> = existing(mars.hyperlane().routes().await)?;
+            self.routes = found.map(|found| {
+                found.routes.into_iter().map(|route| (route.terms.domain, route.terms)).collect()
+            });
         }
         Ok(())
     }
+}
+
+/// The keys that `known` lacks, each once.
+fn missing<'a, K: Ord, V>(
+    known: &BTreeMap<K, V>,
+    keys: impl Iterator<Item = &'a K>,
+) -> btree_set::IntoIter<&'a K> {
+    BTreeSet::from_iter(keys.filter(|key| !known.contains_key(key))).into_iter()
 }
 
 fn existing<T>(response: mars_client::Result<T>) -> mars_client::Result<Option<T>> {

@@ -108,10 +108,13 @@ pub async fn proposal(mars: &Mars, standing: &Standing) -> Result<Vec<Descriptio
     if !is_open(proposal.status) {
         return messages(mars, &proposal.messages, None).await;
     }
-    let executable = standing.executable(mars.now().await?);
-    let mut descriptions = messages(mars, &proposal.messages, Some(executable)).await?;
-    conflicts::warn(mars, Some(proposal.proposal), &mut descriptions).await;
-    Ok(descriptions)
+    let described = async {
+        let executable = standing.executable(mars.now().await?);
+        let mut descriptions = messages(mars, &proposal.messages, Some(executable)).await?;
+        conflicts::warn(mars, Some(proposal.proposal), &mut descriptions).await;
+        Ok(descriptions)
+    };
+    mars.chain().reading_ahead(mars.governance().open(), described).await
 }
 
 /// Describes messages that are executed in this order. `executable` is the earliest time for that, unless it is too late.

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use cosmwasm_std::{CosmosMsg, Decimal, Uint128};
 use cw20::{Cw20QueryMsg, TokenInfoResponse};
+use futures_util::try_join;
 use mars_client::network::names::DAO;
 use mars_client::protocol::older;
 use mars_client::{Error, Mars};
@@ -34,8 +35,8 @@ impl Hurdles {
         messages: &[CosmosMsg],
         timelock: Option<TimelockResponse>,
     ) -> Result<Self, Error> {
-        let weight = mars.governance().weight(messages.into()).await?;
-        let ConfigResponse { params, xms, .. } = mars.governance().config().await?;
+        let (weight, ConfigResponse { params, xms, .. }) =
+            try_join!(mars.governance().weight(messages.into()), mars.governance().config())?;
         let TokenInfoResponse { total_supply, .. } =
             mars.chain().smart(xms.as_str(), &Cw20QueryMsg::TokenInfo {}).await?;
         let usual = if weight.heavy { params.heavy_quorum } else { params.quorum };

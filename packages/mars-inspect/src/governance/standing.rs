@@ -1,5 +1,6 @@
 //! Says why a proposal has its status, and what happens next.
 
+use futures_util::join;
 use mars_client::network::names::DAO;
 use mars_client::protocol::older;
 use mars_client::{Error, Mars};
@@ -17,9 +18,10 @@ pub struct Standing {
 
 impl Standing {
     pub async fn query(mars: &Mars, id: u64) -> Result<Self, Error> {
-        let proposal = mars.governance().proposal(id).await?;
         let dao = mars.contract(DAO)?;
-        let circulating = older::circulating_votes(mars.chain(), dao, id).await?;
+        let (proposal, circulating) =
+            join!(mars.governance().proposal(id), older::circulating_votes(mars.chain(), dao, id));
+        let (proposal, circulating) = (proposal?, circulating?);
         let unqueued = matches!(proposal.status, Status::Pending | Status::Active | Status::Succeeded);
         let timelock = match unqueued && !proposal.messages.is_empty() {
             true => older::timelock(mars.chain(), dao, &proposal.messages).await?,

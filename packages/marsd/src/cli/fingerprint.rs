@@ -46,7 +46,7 @@ const SETTERS: [&str; 9] =
 /// The arguments of `bank send` and `bank multi-send`, whose first may be the sender.
 const BANK_ARGUMENTS: [&str; 4] = ["to", "amount", "last", "account"];
 
-/// A command that signs one transaction, and keeps a record of it.
+/// A command that makes one transaction.
 pub struct Invocation<'a> {
     pub tx: TxArgs,
     names: Vec<&'a str>,
@@ -56,23 +56,26 @@ pub struct Invocation<'a> {
 }
 
 impl<'a> Invocation<'a> {
+    /// None for price reports, deployments and signed files, which have other options.
     pub fn of(context: &Context, command: &'a Tx, mut arguments: &'a ArgMatches) -> Option<Self> {
         let mut names = Vec::new();
         while let Some((name, inner)) = arguments.subcommand() {
             names.push(name);
             arguments = inner;
         }
-        // Price reports, deployments and signed files have other options.
-        let has_tx_args = arguments.ids().any(|id| id == "impersonate");
-        if !has_tx_args || names.iter().any(|name| URGENT.contains(name)) {
+        if arguments.ids().all(|id| id != "impersonate") {
             return None;
         }
         let (tx, after_sender) = match command {
             Tx::Bank(bank) => bank.parts(context).map(|(tx, rest)| (tx, Some(rest))).ok()?,
             _ => (TxArgs::from_arg_matches(arguments).ok()?, None),
         };
-        let signs = !(tx.flags.dry_run || tx.flags.generate_only || tx.impersonate);
-        signs.then_some(Self { tx, names, arguments, after_sender })
+        Some(Self { tx, names, arguments, after_sender })
+    }
+
+    pub fn keeps_a_record(&self) -> bool {
+        let signs = !(self.tx.flags.dry_run || self.tx.flags.generate_only || self.tx.impersonate);
+        signs && !self.names.iter().any(|name| URGENT.contains(name))
     }
 
     pub fn is_setter(&self) -> bool {
@@ -171,7 +174,9 @@ mod tests {
         let account = AccountId::new("mars", &[1; 20]).unwrap();
         let cli::Command::Tx(tx) = Cli::from_arg_matches(&matches).unwrap().command else { unreachable!() };
         let context = Context::for_tests();
-        Invocation::of(&context, &tx, &matches).map(|invocation| invocation.fingerprint(&context, &account))
+        Invocation::of(&context, &tx, &matches)
+            .filter(Invocation::keeps_a_record)
+            .map(|invocation| invocation.fingerprint(&context, &account))
     }
 
     #[test]

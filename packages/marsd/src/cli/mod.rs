@@ -187,8 +187,12 @@ pub async fn run(cli: Cli, used: &OnceLock<Context>) -> Outcome {
 
 /// Runs a command that sends a transaction, unless an earlier run has already sent it.
 async fn once(tx: tx::Tx, matches: &ArgMatches, context: &Context) -> Outcome {
+    let remembering = &context.remembering();
+    let Some(invocation) = Invocation::of(context, &tx, matches) else {
+        return Box::pin(tx.run(remembering)).await;
+    };
     // Without its key, the command fails by itself.
-    if let Some(invocation) = Invocation::of(context, &tx, matches)
+    if invocation.keeps_a_record()
         && let Ok(account) = invocation.tx.signer(context)
     {
         let (fingerprint, is_setter) = (invocation.fingerprint(context, &account), invocation.is_setter());
@@ -196,10 +200,9 @@ async fn once(tx: tx::Tx, matches: &ArgMatches, context: &Context) -> Outcome {
         {
             return Ok(shown);
         }
-        let (args, context) = (invocation.tx, &context.remembering());
-        return args.reading_ahead(context, Box::pin(tx.run(context))).await;
     }
-    Box::pin(tx.run(&context.remembering())).await
+    let args = invocation.tx;
+    args.reading_ahead(remembering, Box::pin(tx.run(remembering))).await
 }
 
 /// A command that has skipped a part of its job shows its result, and then fails.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::chain::together;
 use mars_client::interchain::hyperlane::registry;
 use mars_client::network::Contract;
 use mars_client::network::names::HYPERLANE;
@@ -48,8 +49,10 @@ async fn update(context: &Context, dry_run: bool) -> Outcome {
     let mut network = context.network_file()?.clone();
     context.checked_status().await?;
     let mut changes = Vec::new();
-    for (name, listed) in &mut network.mars.contracts {
-        let after = on_chain(context.chain(), name, &listed.address).await?;
+    let current =
+        network.mars.contracts.iter().map(|(name, it)| on_chain(context.chain(), name, &it.address));
+    let current = together(current).await?;
+    for ((name, listed), after) in network.mars.contracts.iter_mut().zip(current) {
         if after != *listed {
             let before = std::mem::replace(listed, after.clone());
             changes.push(Change { name: name.clone(), before, after });

@@ -35,6 +35,7 @@ mod recipients;
 mod refunds;
 mod rehearsal;
 mod releases;
+mod round_trips;
 mod sender;
 mod start;
 mod statement;

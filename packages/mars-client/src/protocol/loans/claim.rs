@@ -1,11 +1,13 @@
 //! Claims the payout for notes at maturity: USDM and any foreclosed collateral.
 
 use cosmwasm_std::Uint128;
-use mars_types::fixed_income::{ExecuteMsg, SALE_AFTER};
+use futures_util::try_join;
+use mars_types::fixed_income::{ExecuteMsg, ForeclosedResponse, SALE_AFTER};
 use mars_types::{Asset, AssetUnchecked, RefusalCode};
 
 use super::Loans;
 use crate::Result;
+use crate::chain::together;
 use crate::network::names::FIXED_INCOME;
 use crate::plan::{Notice, Planned, Planner, Sender};
 
@@ -43,10 +45,13 @@ impl Loans<'_> {
         if self.mars.now().await? < date.saturating_add(SALE_AFTER) {
             return Ok(vec![]);
         }
-        let held = self.account(date, plan.sender.clone()).await?;
-        let foreclosed = self.foreclosed(date, plan.sender.clone()).await?.foreclosed;
+        let (held, ForeclosedResponse { foreclosed }, pool, loans) = try_join!(
+            self.account(date, plan.sender.clone()),
+            self.foreclosed(date, plan.sender.clone()),
+            self.date(date),
+            self.with_debt(date),
+        )?;
         // Claiming USDM turns pool shares into notes, which have received no collateral yet.
-        let pool = self.date(date).await?;
         let share =
             |amount: Uint128, part, whole| amount.checked_multiply_ratio(part, whole).unwrap_or_default();
         let pooled = share(pool.notes, held.units, pool.units);
@@ -54,9 +59,11 @@ impl Loans<'_> {
             !entry.claimable.is_zero() || !share(entry.amount, pooled, pool.issued).is_zero()
         });
         let (mut assets, mut pauses) = (owed.map(|entry| entry.asset).collect::<Vec<_>>(), vec![]);
-        for loan in self.with_debt(date).await? {
+        let simulations = loans
+            .iter()
+            .map(|it| self.simulate_foreclose(date, it.asset.clone().into(), it.borrower.to_string()));
+        for (simulated, loan) in together(simulations).await?.into_iter().zip(loans) {
             let (asset, borrower) = (AssetUnchecked::from(loan.asset.clone()), loan.borrower.to_string());
-            let simulated = self.simulate_foreclose(date, asset.clone(), borrower.clone()).await?;
             pauses.extend(
                 simulated.refusal.filter(|it| it.code == RefusalCode::Paused && !pauses.contains(it)),
             );

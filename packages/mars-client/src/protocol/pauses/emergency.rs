@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{CosmosMsg, WasmMsg, from_json};
+use futures_util::future::join_all;
+use futures_util::join;
 use serde::de::IgnoredAny;
 
 use super::switches::{self, Switch};
@@ -39,8 +41,8 @@ impl Mars {
     /// one switch for each message.
     pub async fn pause_all(&self, sender: &Sender, prices: PausedPrices) -> Planned<Vec<Switch>> {
         let mut plan = Planner::new(self, &sender.address);
-        let now = self.now().await?;
-        let all = readable(&mut plan).await?;
+        let (now, all, unpausing) = join!(self.now(), readable(&mut plan), unpausing_proposals(self));
+        let (now, all) = (now?, all?);
         if all.iter().any(|switch| switch.contract == SWAP) {
             let others = other_pools(self, &all).await;
             plan.notices.extend(
@@ -71,7 +73,7 @@ impl Mars {
                 });
             }
         }
-        match unpausing_proposals(self).await {
+        match unpausing {
             Ok(found) => plan.notices.extend(found.into_iter().map(Notice::UnpausingProposal)),
             Err(error) => plan.notice(Notice::UnpausingProposalsUnknown { cause: error.to_string() }),
         }
@@ -167,8 +169,9 @@ async fn switch_all(mut plan: Planner<'_>, action: &str, mut switches: Vec<Switc
 async fn guarded_by_others(plan: &mut Planner<'_>, switches: &[Switch]) -> Result<Vec<&'static str>> {
     let contracts: BTreeSet<&str> = switches.iter().map(|switch| switch.contract).collect();
     let mut foreign = vec![];
-    for &name in &contracts {
-        let found = guardian::query(plan.mars.chain(), plan.mars.contract(name)?).await;
+    let addresses = contracts.iter().map(|name| plan.mars.contract(name)).collect::<Result<Vec<_>>>()?;
+    let guardians = join_all(addresses.into_iter().map(|it| guardian::query(plan.mars.chain(), it))).await;
+    for (&name, found) in contracts.iter().zip(guardians) {
         if found.is_ok_and(|guardian| guardian.is_none_or(|guardian| guardian.address != plan.sender)) {
             foreign.push(name);
         }

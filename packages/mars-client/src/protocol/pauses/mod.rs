@@ -3,6 +3,7 @@
 mod emergency;
 pub mod switches;
 
+use futures_util::try_join;
 use mars_types::oracle::{self, SourcesResponse};
 use mars_types::pause::{PauseEntry, PausesResponse};
 use mars_types::treasury::{self, SwitchUnchecked};
@@ -32,13 +33,13 @@ pub async fn query(mars: &Mars, name: &str) -> Result<Vec<PauseEntry<Value>>> {
             | Contract::Delegator,
         ) => Ok(vec![]),
         Some(Contract::Oracle) => {
-            let now = mars.chain().status().await?.block_time;
             let query = oracle::QueryMsg::Sources { start_after: None, limit: PAGE };
-            let sources = mars.chain().smart::<SourcesResponse>(address, &query).await?.sources;
+            let (status, SourcesResponse { sources }) =
+                try_join!(mars.chain().status(), mars.chain().smart(address, &query))?;
             untyped(sources.into_iter().map(|entry| PauseEntry {
                 switch: entry.asset,
                 state: entry.switch,
-                paused: entry.switch.paused(now),
+                paused: entry.switch.paused(status.block_time),
             }))
         }
         Some(Contract::Swap) => untyped(mars.swap().all_pauses().await?),

@@ -7,6 +7,8 @@ use crate::network::names::{
 };
 use crate::protocol::older;
 use crate::{Error, Mars};
+use futures_util::future::join_all;
+use futures_util::try_join;
 use mars_types::pause::{PauseEntry, PauseSwitch};
 use serde_json::{Value, json};
 
@@ -82,8 +84,10 @@ pub async fn all(mars: &Mars) -> Result<Vec<Switch>, Error> {
 pub(super) async fn readable(mars: &Mars) -> Result<(Vec<Switch>, Vec<(&'static str, Error)>), Error> {
     let network = mars.network_file()?;
     let (mut switches, mut broken) = (vec![], vec![]);
-    for contract in contracts(network) {
-        match of_contract(mars, contract).await {
+    let contracts = contracts(network);
+    let answers = join_all(contracts.iter().map(|contract| of_contract(mars, contract))).await;
+    for (contract, answer) in contracts.into_iter().zip(answers) {
+        match answer {
             Ok(found) => switches.extend(found),
             Err(failure) => broken.push((contract, failure)),
         }
@@ -104,8 +108,7 @@ async fn of_contract(mars: &Mars, contract: &'static str) -> Result<Vec<Switch>,
 
 /// Labels of the campaigns that can still be claimed from.
 async fn open_campaigns(mars: &Mars) -> Result<Vec<Value>, Error> {
-    let now = mars.now().await?;
-    let campaigns = mars.airdrop().all_campaigns().await?;
+    let (now, campaigns) = try_join!(mars.now(), mars.airdrop().all_campaigns())?;
     let open = campaigns.into_iter().filter(|campaign| campaign.end > now);
     Ok(open.map(|campaign| campaign.label.into()).collect())
 }

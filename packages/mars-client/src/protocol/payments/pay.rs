@@ -1,6 +1,7 @@
 //! Pays an invoice. A failed query declines it.
 
 use cosmwasm_std::Uint128;
+use futures_util::join;
 use mars_types::payments::{InvoiceResponse, MerchantResponse, PayReceipt, QueryMsg};
 use mars_types::swap::Hop;
 use mars_types::treasury::{self, MintReceipt};
@@ -52,12 +53,16 @@ impl Payments<'_> {
         let (asset, max) = with.map_or((usdm.clone(), due), |it| (it.asset.into(), it.amount));
         let (mut funding, mut cost, mut amount, mut quote) = (Funding::Usdm, due, due.min(max), None);
         if asset != usdm {
-            let ways = compare_payments(self.mars, &asset, due).await?;
+            let (ways, funds) = join!(
+                compare_payments(self.mars, &asset, due),
+                Funds::query(self.mars, &order.sender, &asset)
+            );
+            let ways = ways?;
             let goal = format!("pay this invoice with {}", self.mars.symbol(&asset));
             let chosen =
                 quote.insert(plan.choose(&ways, &Limits { purpose: Purpose::Payment, ..*limits }, goal)?);
             (funding, cost) = (Funding::of(chosen), chosen.pays.amount);
-            let max = Funds::query(self.mars, &order.sender, &asset).await?.affordable(cost, max);
+            let max = funds?.affordable(cost, max);
             amount = with_margin(self.mars, chosen, limits.slippage, max).await?;
         }
         let refusal = match funding.clone() {
@@ -124,9 +129,11 @@ impl Payments<'_> {
 
     pub(crate) async fn bill(self, plan: &mut Planner<'_>, link: &str, gift: bool) -> Result<Bill, Declined> {
         let signed = self.invoice_in(link).await?;
-        if let Some(refusal) =
-            self.simulate(&signed, self.mars.usdm()?, signed.invoice.usdm, vec![]).await?.refusal
-        {
+        let (simulation, shop) = join!(
+            self.simulate(&signed, self.mars.usdm()?, signed.invoice.usdm, vec![]),
+            self.merchant(signed.invoice.merchant),
+        );
+        if let Some(refusal) = simulation?.refusal {
             let mut advice = None;
             if refusal.code == RefusalCode::Duplicate {
                 let found = self.payment_of(&signed).await?;
@@ -135,7 +142,7 @@ impl Payments<'_> {
             }
             return Err(plan.refuse(refusal, advice));
         }
-        let shop = self.merchant(signed.invoice.merchant).await?;
+        let shop = shop?;
         let details = Details::verify(link, &signed, &shop.details.keys).map_err(Error::from)?;
         self.check_payout(shop.merchant, shop.details.payout.as_str(), gift).await?;
         Ok(Bill { signed, shop, details })

@@ -1,6 +1,7 @@
 //! Sells and buys in the pools alone. A notice says when the treasury pays more, and failing to ask it stops nothing.
 
 use cosmwasm_std::{Decimal, Uint128};
+use futures_util::join;
 use mars_types::swap::SwapReceipt;
 use mars_types::{AssetAmount, AssetUnchecked};
 
@@ -62,7 +63,11 @@ impl Swap<'_> {
         limits: &Limits,
     ) -> Planned<Swapped> {
         let (mut plan, gift) = (Planner::new(self.mars, &order.sender), order.gift);
-        let swapped = self.checked(&mut plan, pair, Goal::Buy(amount.u128()), limits).await?;
+        let (swapped, funds) = join!(
+            self.checked(&mut plan, pair, Goal::Buy(amount.u128()), limits),
+            Funds::query(self.mars, &order.sender, &pair.offer),
+        );
+        let swapped = swapped?;
         let cost = swapped.receipt.offer.amount;
         // The input at which the price is that of the least output.
         let by_loss = limits
@@ -71,7 +76,7 @@ impl Swap<'_> {
             .and_then(|it| cost.checked_multiply_ratio(amount, it.least).ok());
         let max =
             max_in.map_or_else(|| above(cost, limits.slippage), |most| most.min(by_loss.unwrap_or(most)));
-        let sent = Funds::query(self.mars, &order.sender, &pair.offer).await?.affordable(cost, max);
+        let sent = funds?.affordable(cost, max);
         plan.messages.push(order.buy(&pair.offer, sent, swapped.quote.offer.route.clone(), amount)?);
         plan.finish_checked(swapped, gift, Some(self.mars.chain())).await
     }
@@ -116,8 +121,15 @@ impl Swap<'_> {
             let assets = self.pool(pool).await?.assets;
             network.assets.extend(assets.into_iter().map(|held| Asset::unnamed(&held.asset.into())));
         }
-        let quote = quote_swap(&Mars::new(self.mars.chain().clone(), network), offer, ask, goal).await?;
-        plan.notices.extend(self.better_way(pair, goal, quote.as_ref()).await);
+        let quoted = async {
+            let quote = quote_swap(&Mars::new(self.mars.chain().clone(), network), offer, ask, goal).await?;
+            Ok::<_, Error>((self.better_way(pair, goal, quote.as_ref()).await, quote))
+        };
+        let (pays, wanted) = (trusted(offer.clone()), trusted(ask.clone()));
+        let amount = if let Goal::Sell(amount) = goal { Some(amount.into()) } else { None };
+        let reads = crate::trade::read_ahead(self.mars, &pays, &wanted, amount);
+        let (better_way, quote) = self.mars.chain().reading_ahead(reads, quoted).await?;
+        plan.notices.extend(better_way);
         quote.ok_or_else(|| {
             plan.decline(Reason::Failed(Error::usage(format!(
                 "no route of at most 4 pools leads from {from} to {to} for this amount; marsd tx trade also tries the \

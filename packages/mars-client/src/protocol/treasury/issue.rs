@@ -7,9 +7,9 @@ use mars_types::treasury::{MintReceipt, QueryMsg, RedeemReceipt};
 use mars_types::{AssetAmount, AssetUnchecked, Refusal, RefusalCode};
 
 use super::Treasury;
-use crate::plan::{Advice, Notice, Planned, Planner};
+use crate::plan::{Advice, Declined, Notice, Planned, Planner};
 use crate::trade::warnings::redemption_lags;
-use crate::trade::{Deal, Limits, Order, Priced, below};
+use crate::trade::{Deal, Limits, Order, Priced, below, read_ahead, trusted};
 
 impl Treasury<'_> {
     pub async fn mint(
@@ -22,8 +22,14 @@ impl Treasury<'_> {
         let (asset, amount) = (AssetUnchecked::from(pays.asset.clone()), pays.amount);
         let (min_out, deadline) = (limits.min_out, Some(order.deadline));
         let query = QueryMsg::SimulateMint { asset: asset.clone(), amount, min_out, deadline };
-        let receipt: MintReceipt = plan.receipt(self.query(&query).await?)?;
-        let quote = plan.check(Deal::mint(self.mars.network(), &receipt)?, limits).await?;
+        let checked = async {
+            let receipt: MintReceipt = plan.receipt(self.query(&query).await?)?;
+            let quote = plan.check(Deal::mint(self.mars.network(), &receipt)?, limits).await?;
+            Ok::<_, Declined>((receipt, quote))
+        };
+        let usdm = trusted(self.mars.usdm()?);
+        let reads = read_ahead(self.mars, &pays.asset, &usdm, None);
+        let (receipt, quote) = self.mars.chain().reading_ahead(reads, checked).await?;
         let min_out = plan.minimum(&quote, limits);
         plan.messages.push(order.mint(&asset, amount, min_out)?);
         plan.finish_checked(Priced { receipt, quote }, gift, Some(self.mars.chain())).await

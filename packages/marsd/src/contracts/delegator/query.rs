@@ -1,5 +1,6 @@
 use clap::Subcommand;
 use mars_client::chain::Chain;
+use mars_client::chain::together;
 use mars_client::protocol::delegator::{all, ballots};
 use mars_client::protocol::list::PAGE;
 use mars_types::delegator::{ConfigResponse, DecisionResponse, DecisionsResponse, QueryMsg};
@@ -32,11 +33,9 @@ impl Delegator {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::List => {
-                let mut states = Vec::new();
-                for delegator in all(context).await? {
-                    states.push(state(context.chain(), delegator.name, delegator.address).await?);
-                }
-                overview(context, &states)
+                let states =
+                    all(context).await?.into_iter().map(|it| state(context.chain(), it.name, it.address));
+                overview(context, &together(states).await?)
             }
             Self::Show(name) => {
                 let address = context.delegator(&name.delegator).await?;

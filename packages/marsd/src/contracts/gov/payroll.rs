@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use mars_client::chain::together;
 use mars_client::coins::Lookup;
 use mars_client::network::names::DAO;
 use mars_client::proposal::{Action, Proposal};
@@ -47,9 +48,7 @@ pub async fn template(context: &Context, path: &Path, args: &FundsArgs) -> Outco
             (false, _) => context.warn(shortage),
         }
     }
-    for payment in &payroll.table.rows {
-        messages.push(message(context, payment).await?);
-    }
+    messages.extend(together(payroll.table.rows.iter().map(|payment| message(context, payment))).await?);
     Ok(Output::plain(Proposal { title: "Payroll".into(), description, messages }.to_toml()?))
 }
 

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use cosmwasm_std::CosmosMsg;
+use futures_util::join;
 use mars_client::Error;
 use mars_client::network::names::{DAO, FIXED_INCOME, ORACLE};
 use mars_client::plan::Reason;
@@ -53,16 +54,22 @@ impl Propose {
         let payouts = Payout::all(context, &messages);
 
         warn_of_partial_upgrade(context, &file).await?;
-        let mut warnings = risks::warnings(context, &messages).await;
-        warnings.extend(conflicts::repeated(context, &payouts).await?);
+        let (mut warnings, repeated, hurdles, now, dry_run, summary) = join!(
+            risks::warnings(context, &messages),
+            conflicts::repeated(context, &payouts),
+            Hurdles::query(context, &messages, timelock),
+            context.now(),
+            simulate(context, &messages),
+            Summary::with_new_accounts(context, &payouts),
+        );
+        warnings.extend(repeated?);
         warnings.iter().for_each(|warning| context.warn(warning));
         // A mistake in the file is more useful to report than the DAO's refusal to weigh it.
-        let hurdles = Hurdles::query(context, &messages, timelock).await;
-        let executable = context.now().await?.saturating_add(hurdles.as_ref().map_or(0, Hurdles::duration));
+        let executable = now?.saturating_add(hurdles.as_ref().map_or(0, Hurdles::duration));
         let mut descriptions = describe::messages(context, &messages, Some(executable)).await?;
         self.refuse_unknown_fields(&descriptions)?;
         conflicts::warn(context, None, &mut descriptions).await;
-        let dry_run = simulate(context, &messages).await?;
+        let dry_run = dry_run?;
         if dry_run.outcome != Simulated::Succeeds && !self.allow_failing {
             return Err(self
                 .malformed(&descriptions)
@@ -71,7 +78,7 @@ impl Propose {
         }
         let (hurdles, sender) = (hurdles?, self.tx.sender(context)?);
         let power = hurdles::power(context, sender.as_ref()).await.ok();
-        let payouts = Summary::with_new_accounts(context, &payouts).await?;
+        let payouts = summary?;
         let facts = format!("{}{}", payouts.text(context), hurdles.text(context, power)?);
         let numbered = (1u64..).zip(&descriptions);
         let of_messages = numbered

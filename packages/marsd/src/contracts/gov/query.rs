@@ -2,6 +2,9 @@ use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use cosmwasm_std::Uint128;
+use futures_util::future::{OptionFuture, join_all};
+use futures_util::join;
+use futures_util::try_join;
 use mars_client::io::json::json_of;
 use mars_client::network::names::DAO;
 use mars_client::protocol::governance::is_open;
@@ -16,7 +19,7 @@ use mars_inspect::governance::simulation::simulate_today;
 use mars_inspect::governance::standing::Standing;
 use mars_inspect::payments::{self, Execution};
 use mars_types::governance::{
-    Ballot, ProposalsResponse, QueryMsg, Status, Tally, VoteResponse, VotesResponse,
+    Ballot, ProposalResponse, ProposalsResponse, QueryMsg, Status, Tally, VoteResponse, VotesResponse,
 };
 use serde_json::json;
 
@@ -167,16 +170,20 @@ impl Gov {
 
 async fn show_proposal(context: &Context, proposal: u64) -> Outcome {
     let standing = Standing::query(context, proposal).await?;
-    let (descriptions, explanation) =
-        (describe::proposal(context, &standing).await?, standing.explain(context)?);
+    let ProposalResponse { messages, status, .. } = &standing.proposal;
+    let is_upcoming = is_open(*status) && !messages.is_empty();
+    let simulates = is_upcoming && context.chain().pinned_height().is_none();
+    let (descriptions, weight, warnings, simulation, execution) = join!(
+        describe::proposal(context, &standing),
+        context.governance().weight(messages.clone()),
+        risks::warnings(context, if is_upcoming { messages } else { &[] }),
+        OptionFuture::from(simulates.then(|| simulate_today(context, messages))),
+        OptionFuture::from((*status == Status::Executed).then(|| Execution::find(context, proposal))),
+    );
+    let (descriptions, explanation) = (descriptions?, standing.explain(context)?);
     let Standing { proposal: answer, circulating, timelock } = standing;
-    let weight = context.governance().weight(answer.messages.clone()).await?;
     let legend = describe::legend(&descriptions);
-    let actions = numbered(descriptions, &weight);
-    let warnings = match is_open(answer.status) {
-        true => risks::warnings(context, &answer.messages).await,
-        false => Vec::new(),
-    };
+    let actions = numbered(descriptions, &weight?);
     let Tally { votes_for, against, abstain } = answer.tally;
     let xms = |value: Uint128| context.show_token("xms", value);
     let mut rows = vec![
@@ -205,16 +212,7 @@ async fn show_proposal(context: &Context, proposal: u64) -> Outcome {
     if let Some(dry_run) = &answer.dry_run {
         rows.push(("proposer's simulation", one_line(dry_run)));
     }
-    let is_upcoming = is_open(answer.status) && !answer.messages.is_empty();
-    let simulation = match is_upcoming && context.chain().pinned_height().is_none() {
-        true => Some(simulate_today(context, &answer.messages).await),
-        false => None,
-    };
     rows.extend(simulation.iter().map(|text| ("today's simulation", one_line(text))));
-    let execution = match answer.status {
-        Status::Executed => Some(Execution::find(context, proposal).await),
-        _ => None,
-    };
     let mut paid = String::new();
     match &execution {
         Some(Ok(Execution { txhash, height, time, payments })) => {
@@ -263,10 +261,10 @@ async fn chain_draft(context: &Context, file: &Path) -> Outcome {
 }
 
 async fn chain_proposals(context: &Context) -> Outcome {
-    let (now, mut entries, mut texts) = (context.now().await?, Vec::new(), Vec::new());
-    for proposal in context.chain().open_proposals().await? {
-        let Review { description: found, obstacles, untried } =
-            chain_proposal::review(context, &proposal, Some(now)).await;
+    let (now, open) = try_join!(context.now(), context.chain().open_proposals())?;
+    let reviews = join_all(open.iter().map(|it| chain_proposal::review(context, it, Some(now)))).await;
+    let (mut entries, mut texts) = (Vec::new(), Vec::new());
+    for (proposal, Review { description: found, obstacles, untried }) in open.iter().zip(reviews) {
         texts.push(format!(
             "{found}\nthe bond's vote: marsd query delegator show bond\nto change it: marsd tx gov template delegator-vote {}",
             proposal.id

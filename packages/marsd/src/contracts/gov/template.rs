@@ -2,6 +2,7 @@
 
 use clap::ValueEnum;
 use mars_client::Error;
+use mars_client::chain::together;
 use mars_client::network::names::{DAO, TREASURY};
 use mars_client::proposal::{Action, Proposal, TEMPLATES, Units, current_params};
 use mars_client::protocol::decode::Form;
@@ -150,10 +151,12 @@ async fn for_guarded_contracts(context: &Context) -> Outcome {
 /// Leaves out the contracts that have this guardian already, so a second run covers those that did not fit.
 async fn with_guardian(context: &Context, address: &str) -> Outcome {
     let (network, now) = (context.network_file()?, context.now().await?);
+    let deployed =
+        guardian::contracts().into_iter().filter_map(|name| Some((name, network.contract(name).ok()?)));
+    let deployed = Vec::from_iter(deployed);
+    let guardians = deployed.iter().map(|(_, contract)| guardian::query(context.chain(), &contract.address));
     let mut sunsets = vec![];
-    for name in guardian::contracts() {
-        let Ok(contract) = network.contract(name) else { continue };
-        let old = guardian::query(context.chain(), &contract.address).await?;
+    for (old, (name, _)) in together(guardians).await?.into_iter().zip(deployed) {
         sunsets.extend(
             old.filter(|old| old.address != address && now < old.sunset).map(|old| (name, old.sunset)),
         );
@@ -182,8 +185,11 @@ async fn next_replacements<T>(
     let dao = context.contract(DAO)?;
     let max = older::max_messages(context.chain(), dao).await?;
     let (mut next, mut rest) = (vec![], vec![]);
-    for (name, detail) in contracts {
-        if !guardian::is_replaced_beyond_veto(context.chain(), dao, context.contract(name)?).await? {
+    let beyond_veto = contracts.iter().map(|(name, _)| async move {
+        guardian::is_replaced_beyond_veto(context.chain(), dao, context.contract(name)?).await
+    });
+    for (is_beyond_veto, (name, detail)) in together(beyond_veto).await?.into_iter().zip(contracts) {
+        if !is_beyond_veto {
             context.warn(format!(
                 "{name} is left out: until the MarsDAO registers it, including it would allow a veto"
             ));

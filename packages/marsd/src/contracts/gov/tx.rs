@@ -1,3 +1,4 @@
+use futures_util::join;
 use mars_client::Error;
 use mars_client::chain::Included;
 use mars_client::network::names::DAO;
@@ -118,13 +119,15 @@ async fn remark(context: &Context, proposal: u64) -> Result<(), Failure> {
     if !is_open(standing.proposal.status) {
         return Ok(());
     }
-    for (number, description) in (1u64..).zip(describe::proposal(context, &standing).await?) {
+    let (descriptions, risks) =
+        join!(describe::proposal(context, &standing), risks::warnings(context, &standing.proposal.messages));
+    for (number, description) in (1u64..).zip(descriptions?) {
         for text in &description.details {
             context.printer.before_asking(format!("message {number} is about {text}"));
         }
         description.warnings.iter().for_each(|text| context.warn(format!("message {number}: {text}")));
     }
-    risks::warnings(context, &standing.proposal.messages).await.iter().for_each(|risk| context.warn(risk));
+    risks.iter().for_each(|risk| context.warn(risk));
     Ok(())
 }
 

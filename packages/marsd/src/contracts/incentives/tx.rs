@@ -270,6 +270,9 @@ async fn unclaimed(context: &Context, account: &str) -> Result<Vec<u32>, Failure
         .into());
     }
     context.say(format!("Claiming for the last {MAX_DAYS} days. To claim earlier days, give their numbers."));
+    if context.incentives().simulate_claim_trades(account.into(), days.clone()).await?.receipt.is_some() {
+        return Ok(days);
+    }
     // A day that the budget does not cover must not hold up the others.
     let mut payable = vec![];
     for day in &days {

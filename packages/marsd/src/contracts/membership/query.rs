@@ -1,4 +1,5 @@
 use clap::Subcommand;
+use mars_client::chain::together;
 use mars_client::io::json::json_of;
 use mars_client::network::names::MEMBERSHIP;
 use mars_format::figures::{decimal, utc};
@@ -45,9 +46,8 @@ impl Membership {
                 let mut response = DropsResponse { drops: context.membership().all_drops().await? };
                 // Only JSON shows the art, which can be too much for one query.
                 if context.globals.style() == Style::Json {
-                    for drop in &mut response.drops {
-                        *drop = context.membership().drop(drop.drop).await?;
-                    }
+                    let with_art = response.drops.iter().map(|it| context.membership().drop(it.drop));
+                    response.drops = together(with_art).await?;
                 }
                 let row = |drop: &DropResponse| {
                     let minted = format!("{} of {}", drop.minted, drop.details.supply);

@@ -1,6 +1,7 @@
 //! The amounts and rates that lenders, borrowers and providers can get in a maturity.
 
 use cosmwasm_std::Uint128;
+use futures_util::try_join;
 use mars_client::protocol::loans::provider_apr;
 use mars_types::fixed_income::{CollateralResponse, DAY, DateResponse, Switch};
 use mars_types::pause::PausesResponse;
@@ -25,12 +26,12 @@ pub struct WithYield<'a> {
 
 impl Offers {
     pub async fn query(context: &Context) -> Result<Self, Failure> {
-        let CollateralResponse { collateral, .. } = context.loans().collateral().await?;
-        let PausesResponse::<Switch> { pauses } = context.loans().pauses().await?;
+        let (CollateralResponse { collateral, .. }, PausesResponse { pauses }, now) =
+            try_join!(context.loans().collateral(), context.loans().pauses(), context.chain().block_time())?;
         let is_paused = pauses.iter().any(|entry| entry.paused && entry.switch == Switch::Borrow);
         let open = collateral.iter().filter(|entry| entry.open && !is_paused);
         let max_debt = open.map(|entry| entry.cap.saturating_sub(entry.debt)).max().unwrap_or_default();
-        Ok(Self { now: context.chain().block_time().await?, max_debt })
+        Ok(Self { now, max_debt })
     }
 
     pub fn with_yield<'a>(&self, market: &'a DateResponse) -> WithYield<'a> {

@@ -1,4 +1,5 @@
 use clap::Subcommand;
+use futures_util::join;
 use mars_client::io::json::json_of;
 use mars_client::network::names::FIXED_INCOME;
 use mars_client::protocol::loans::Borrowing;
@@ -93,15 +94,15 @@ impl Notes {
     pub async fn run(self, context: &Context) -> Outcome {
         match self {
             Self::Dates => {
-                let answer = context.loans().maturities().await?;
-                let offers = Offers::query(context).await?;
+                let (answer, offers) = join!(context.loans().maturities(), Offers::query(context));
+                let (answer, offers) = (answer?, offers?);
                 let all: Vec<_> = answer.dates.iter().map(|date| offers.with_yield(date)).collect();
                 let json = json!({"dates": json_of(&all)?, "can_open": answer.can_open});
                 Ok(Output::new(json, dates(context, &answer, &offers)?))
             }
             Self::Date { date: NoteDate(date) } => {
-                let answer = context.loans().date(date).await?;
-                let offers = Offers::query(context).await?;
+                let (answer, offers) = join!(context.loans().date(date), Offers::query(context));
+                let (answer, offers) = (answer?, offers?);
                 Ok(Output::new(json_of(&offers.with_yield(&answer))?, one_date(context, &answer, &offers)?))
             }
             Self::Loans { date: NoteDate(date), limit } => {

@@ -1,4 +1,5 @@
 use clap::Subcommand;
+use futures_util::future::join_all;
 use mars_client::chain::Chain;
 use mars_client::io::json::json_of;
 use serde_json::{Value, json};
@@ -24,12 +25,12 @@ impl Ibc {
         let now = chain.status().await?.block_time;
         match self {
             Self::Channels => {
-                let mut found = Vec::new();
-                for channel in chain.ibc_channels().await? {
+                let found = chain.ibc_channels().await?.into_iter().map(|channel| async move {
                     // A channel that is still being opened may have no client that answers.
                     let client = chain.ibc_client(&channel.port_id, &channel.channel_id).await.ok();
-                    found.push((channel, client));
-                }
+                    (channel, client)
+                });
+                let found = join_all(found).await;
                 let json: Vec<Value> = found
                     .iter()
                     .map(|(channel, client)| {
