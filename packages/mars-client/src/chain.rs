@@ -21,7 +21,7 @@ mod unpaid;
 mod validators;
 
 use std::collections::{BTreeSet, VecDeque};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use cosmrs::proto::cosmos::auth::v1beta1::{
@@ -89,6 +89,8 @@ struct Shared {
     /// The latest broadcasts.
     sent: Mutex<VecDeque<Pending>>,
     fee_market: Mutex<Discovery>,
+    /// That of the first [witness](Chain::witness).
+    first_height: OnceLock<u64>,
 }
 
 /// The status of a node.
@@ -186,7 +188,12 @@ impl Chain {
     }
 
     fn over(transport: Transport) -> Self {
-        let shared = Shared { transport, sent: Mutex::default(), fee_market: Mutex::default() };
+        let shared = Shared {
+            transport,
+            sent: Mutex::default(),
+            fee_market: Mutex::default(),
+            first_height: OnceLock::new(),
+        };
         Self { shared: Arc::new(shared), height: None, is_impatient: false, memory: None }
     }
 
@@ -220,9 +227,12 @@ impl Chain {
     /// The height of the latest state, or 0. It travels alone, so that a load balancer may give it to another node than
     /// the queries beside it.
     async fn witness(&self) -> Result<u64> {
-        let may_share = self.remembers() || self.shared.transport.height() == 0;
+        let may_share = self.remembers() || self.shared.first_height.get().is_none();
         let call = Call { travel: Travel::Alone, may_share, ..query_call(AUTH_PARAMS, &[], 0) };
-        Ok(self.recall(call.key(), Box::pin(self.send_query(&call, 0))).await?.height)
+        let AbciResponse { height, .. } =
+            self.recall(call.key(), Box::pin(self.send_query(&call, 0))).await?;
+        self.shared.first_height.get_or_init(|| height);
+        Ok(height)
     }
 
     /// The address of the node in use, as given. It may contain an API key; see [`http::redact`].
@@ -329,17 +339,25 @@ impl Chain {
     async fn abci_query(&self, path: &str, data: &[u8]) -> Result<AbciResponse> {
         let at = self.height.map_or(Ok(0), check_height)?;
         let call = Call { may_share: self.remembers(), ..query_call(path, data, at) };
-        let ask = async {
-            // Without a height to compare with, a load balancer's lagging node would go unnoticed.
-            if at == 0 && self.shared.transport.height() == 0 {
-                let (latest, response) = try_join!(self.witness(), self.send_query(&call, at))?;
-                if !(1..latest).contains(&response.height) {
-                    return Ok(response);
-                }
-            }
-            self.send_query(&call, at).await
-        };
-        self.recall(call.key(), Box::pin(ask)).await
+        let ask = self.recall(call.key(), Box::pin(self.send_query(&call, at)));
+        if at != 0 {
+            return ask.await;
+        }
+        // Without a height to compare with, a load balancer's lagging node would go unnoticed.
+        let (first, response) = try_join!(self.first_height(), ask)?;
+        if !(1..first.min(self.shared.transport.height())).contains(&response.height) {
+            return Ok(response);
+        }
+        let response = Box::pin(self.send_query(&call, at)).await?;
+        self.note(call.key(), response.clone());
+        Ok(response)
+    }
+
+    async fn first_height(&self) -> Result<u64> {
+        match self.shared.first_height.get() {
+            Some(height) => Ok(*height),
+            None => self.witness().await,
+        }
     }
 
     /// `at` is the call's height, or 0 for the latest.

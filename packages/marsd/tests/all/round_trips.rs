@@ -32,13 +32,13 @@ fn traffic(mars: &Protocol, chain: &Running, aim: usize, command: impl Fn() -> S
     traffic
 }
 
-/// Saves a payroll of accounts that the chain has never seen, and returns its name.
-fn table(mars: &Protocol, rows: u8) -> &'static str {
+/// Saves a payroll of accounts that the chain has never seen, and returns its path.
+fn table(mars: &Protocol, rows: u8) -> String {
     let row =
         |number| format!("{},1\n", AccountId::new("mars", &[[number; 10], [0xff; 10]].concat()).unwrap());
     fs::write(mars.path("pay.csv"), format!("Wallet,Salary\n{}", String::from_iter((1..=rows).map(row))))
         .unwrap();
-    "pay.csv"
+    mars.path("pay.csv").display().to_string()
 }
 
 /// As on the Mars chain, accounts keep USDM as coins.
@@ -50,7 +50,7 @@ fn convert(mars: &Protocol) {
 fn a_payment_is_one_batch_and_one_simulation() {
     let (mars, chain) = with_a_loan();
     convert(&mars);
-    mars.run("tx token to-coins 100USDM --from minter");
+    mars.run("tx treasury mint 100USDC --from minter");
     // Enough for a few fees, but not for that of any transaction.
     let account = mars.run("keys add newcomer")["address"].as_str().unwrap().to_string();
     mars.run(&format!("tx bank send {account} 0.1USDM --from minter"));
@@ -96,7 +96,8 @@ fn queries_read_their_rows_together() {
     }
     assert_eq!(mars.run("query account trader")["loans"].as_array().unwrap().len(), 3);
     let payroll = format!("tx gov template payroll {} --total 30XMS", table(&mars, 30));
-    fs::write(mars.path("payroll.toml"), mars.text(&payroll)).unwrap();
+    let template = mars.home.exits(0, &Vec::from_iter(payroll.split(' ')));
+    fs::write(mars.path("payroll.toml"), &template.get_output().stdout).unwrap();
     mars.run("tx gov propose payroll.toml --allow-failing --from voter");
     for (aim, query) in [
         (1, r#"wasm contract-state smart treasury {"config":{}}"#),
