@@ -643,6 +643,10 @@ impl Chain {
 
     /// Calls a method about a block, which one node may not have yet and another no longer.
     async fn call_at<T: DeserializeOwned>(&self, method: &str, height: Option<u64>) -> Result<T> {
+        self.call_about(Call::new(method, at_height(height)?), height).await
+    }
+
+    async fn call_about<T: DeserializeOwned>(&self, call: Call<'_>, height: Option<u64>) -> Result<T> {
         let judge = |response: &Result<T>| match (response, height) {
             (Ok(_), _) => Verdict::Accept,
             (Err(Error::NotFound(why)), Some(height)) if why.contains("less than or equal") => {
@@ -650,7 +654,7 @@ impl Chain {
             }
             _ => Verdict::Elsewhere,
         };
-        let call = Call { may_share: self.remembers(), ..Call::new(method, at_height(height)?) };
+        let call = Call { may_share: self.remembers(), ..call };
         Box::pin(self.shared.transport.call(&call, judge)).await?
     }
 

@@ -4,6 +4,7 @@
 //! send it is not even read.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::time::Duration;
 
 use cosmrs::proto::cosmos::authz::v1beta1::MsgExec;
@@ -14,7 +15,7 @@ use prost::Message;
 use tokio::time::Instant;
 
 use crate::chain::search::Scan;
-use crate::chain::{Chain, Included};
+use crate::chain::{Chain, Included, together};
 use crate::network::Network;
 use crate::plan::{Notice, Reason};
 use crate::recipient::{self, Role};
@@ -30,7 +31,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// An account's successful transactions of the last [`DAYS`] days.
 #[derive(Debug, Default)]
 pub struct History {
-    /// The hash and the height of a transaction with each name.
+    /// The hash and the height of the latest transaction with each name.
     names: BTreeMap<String, (String, u64)>,
     /// None if nothing could be searched.
     pub payees: Option<BTreeSet<String>>,
@@ -46,14 +47,16 @@ impl History {
     /// blocks or an index only gives a notice.
     pub async fn read(mars: &Mars, payer: &str, signer: &str) -> Result<Self> {
         let chain = mars.chain();
-        let latest = chain.pinned().await?;
-        let newest = latest.pinned_height().unwrap_or(1);
-        let mut history = Self { sequence: Some(sequence(&latest, signer).await?), ..Self::default() };
-        match history.search(mars, payer, newest).await {
+        let (latest, oldest, now) = tokio::try_join!(chain.pinned(), chain.oldest_block(), mars.now())?;
+        let kept = oldest..latest.pinned_height().unwrap_or(1) + 1;
+        let (sequence, searched) =
+            tokio::join!(sequence(&latest, signer), Self::search(mars, payer, kept, now));
+        let sequence = Some(sequence?);
+        match searched {
             Err(Error::Protocol { reason, .. }) if reason.contains("indexing is disabled") => {
-                Ok(Self { sequence: history.sequence, ..Self::unread("the node has no index".into()) })
+                Ok(Self { sequence, ..Self::unread("the node has no index".into()) })
             }
-            searched => searched.map(|()| history),
+            searched => Ok(Self { sequence, ..searched? }),
         }
     }
 
@@ -61,27 +64,26 @@ impl History {
         Self { notice: Some(Notice::PayrollsUnread { cause }), ..Self::default() }
     }
 
-    async fn search(&mut self, mars: &Mars, payer: &str, newest: u64) -> Result<()> {
-        let chain = mars.chain();
-        chain.wait_for_index(newest).await?;
-        let (oldest, now) = (chain.oldest_block().await?, mars.now().await?);
-        let (since, oldest_time) = (now.saturating_sub(DAYS * 86_400), chain.time_of(oldest).await?);
-        let first = match oldest_time < since {
-            true => chain.first_block_from(since.try_into().unwrap_or(i64::MAX), oldest..newest + 1).await?,
-            false => oldest,
-        };
-        self.notice =
+    async fn search(mars: &Mars, payer: &str, kept: Range<u64>, now: u64) -> Result<Self> {
+        let (chain, since) = (mars.chain(), now.saturating_sub(DAYS * 86_400));
+        let (oldest, newest) = (kept.start, kept.end - 1);
+        let ((), oldest_time, first) = tokio::try_join!(
+            chain.wait_for_index(newest),
+            chain.time_of(oldest),
+            chain.first_block_from(since.try_into().unwrap_or(i64::MAX), kept)
+        )?;
+        let notice =
             (oldest > 1 && oldest_time > since).then_some(Notice::PayrollsPruned { since: oldest_time });
-        self.payees = Some(BTreeSet::new());
-        for condition in PAYERS.map(|key| format!("{key}='{payer}'")) {
-            let mut scan = Scan::new(chain, &condition, first..=newest);
-            while let Some(txs) = scan.next_txs().await? {
-                for tx in txs.iter().filter(|tx| tx.code == 0) {
-                    self.add(mars.network(), payer, tx)?;
-                }
+        let mut history = Self { notice, payees: Some(BTreeSet::new()), ..Self::default() };
+        let conditions = PAYERS.map(|key| format!("{key}='{payer}'"));
+        let mut scans = conditions.each_ref().map(|condition| Scan::new(chain, condition, first..=newest));
+        while scans.iter().any(|scan| !scan.left.is_empty()) {
+            let found = together(scans.iter_mut().map(Scan::next_txs)).await?;
+            for tx in found.iter().flatten().filter(|tx| tx.code == 0) {
+                history.add(mars.network(), payer, tx)?;
             }
         }
-        Ok(())
+        Ok(history)
     }
 
     /// Any contract can emit an event that names the payer, so only signatures and messages decide.
@@ -91,8 +93,11 @@ impl History {
             body.map_err(|error| Error::internal(format!("transaction {}: {error}", tx.txhash)))?;
         let own = payments_of(payer, messages);
         let has_signed = tx.attributes("tx", "acc_seq").any(|it| it.split('/').next() == Some(payer));
-        if has_signed || !own.is_empty() {
-            self.names.insert(comparable(&memo), (tx.txhash.clone(), tx.height));
+        let name = comparable(&memo);
+        if (has_signed || !own.is_empty())
+            && self.names.get(&name).is_none_or(|(_, known)| *known <= tx.height)
+        {
+            self.names.insert(name, (tx.txhash.clone(), tx.height));
         }
         let paid = recipient::in_messages(network, &own).into_iter();
         let paid = paid.filter(|it| matches!(it.role, Role::Payee | Role::CoinHolder)).map(|it| it.address);

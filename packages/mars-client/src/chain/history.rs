@@ -1,19 +1,24 @@
 //! Reads past blocks: their times, their own events, and the genesis before them.
 
+mod bracket;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Range, RangeInclusive};
 
-use futures_util::{StreamExt, TryStreamExt, stream};
 use serde_json::json;
 
+use self::bracket::Bracket;
 use super::response::{BlockEvents, BlockMeta, Blockchain, GenesisChunk, NodeStatus};
-use super::{Chain, Event};
+use super::transport::{Call, Verdict};
+use super::{Chain, Event, together};
 use crate::{Error, Result};
 
 /// The most headers that a node returns at once.
 pub(super) const HEADERS: u64 = 20;
-/// Well below what a public node's proxy admits from one client.
-pub(crate) const PARALLEL_REQUESTS: usize = 8;
+/// How many blocks, or results of blocks, are asked for at once. Each can have megabytes, and is a request of its own.
+pub(crate) const BLOCKS_AT_ONCE: usize = 16;
+/// How many pages of headers are read between two reports of progress.
+const PAGES_AT_ONCE: usize = 320;
 
 impl Chain {
     /// The oldest block that the node keeps.
@@ -26,19 +31,33 @@ impl Chain {
     pub async fn block_times(
         &self,
         heights: &BTreeSet<u64>,
-        progress: &dyn Fn(usize),
+        progress: impl Fn(usize),
     ) -> Result<BTreeMap<u64, u64>> {
-        let mut ranges: Vec<RangeInclusive<u64>> = Vec::new();
+        let times = self.kept_block_times(heights, progress).await?;
+        match heights.iter().find(|height| !times.contains_key(height)) {
+            Some(&height) => Err(lacks(&(height..=height))),
+            None => Ok(times),
+        }
+    }
+
+    /// Like [`Chain::block_times`], but leaves out the blocks that the node has pruned.
+    pub async fn kept_block_times(
+        &self,
+        heights: &BTreeSet<u64>,
+        progress: impl Fn(usize),
+    ) -> Result<BTreeMap<u64, u64>> {
+        let mut pages: Vec<RangeInclusive<u64>> = Vec::new();
         for &height in heights {
-            match ranges.last_mut() {
-                Some(range) if height - range.start() < HEADERS => *range = *range.start()..=height,
-                _ => ranges.push(height..=height),
+            match pages.last_mut() {
+                Some(page) if height - page.start() < HEADERS => *page = *page.start()..=height,
+                _ => pages.push(height..=height),
             }
         }
-        let mut pages = stream::iter(ranges).map(|range| self.headers(range)).buffered(PARALLEL_REQUESTS);
         let mut times = BTreeMap::new();
-        while let Some(page) = pages.try_next().await? {
-            times.extend(page.into_iter().filter(|(height, _)| heights.contains(height)));
+        for pages in pages.chunks(PAGES_AT_ONCE) {
+            let metas = together(pages.iter().map(|page| self.kept_metas(page.clone()))).await?;
+            let wanted = metas.iter().flatten().filter(|meta| heights.contains(&meta.header.height));
+            times.extend(wanted.map(|meta| (meta.header.height, seconds(meta))));
             progress(times.len());
         }
         Ok(times)
@@ -46,49 +65,58 @@ impl Chain {
 
     /// The time of a block, in seconds since 1970.
     pub async fn time_of(&self, height: u64) -> Result<u64> {
-        Ok(self.headers(height..=height).await?.first().map_or(0, |(_, time)| *time))
+        Ok(seconds(&self.meta(height).await?))
     }
 
     /// The first of these blocks whose time is not before `time`, or the end of the range if there is none.
-    pub(crate) async fn first_block_from(&self, time: i64, mut heights: Range<u64>) -> Result<u64> {
-        while !heights.is_empty() {
-            let middle = heights.start.midpoint(heights.end);
-            if i128::from(self.time_of(middle).await?) < i128::from(time) {
-                heights.start = middle + 1;
-            } else {
-                heights.end = middle;
+    pub(crate) async fn first_block_from(&self, time: i64, heights: Range<u64>) -> Result<u64> {
+        let mut bracket = Bracket::new(time, heights);
+        while !bracket.open.is_empty() {
+            // A node may prune its oldest blocks meanwhile, which matters only if the wanted one is among them.
+            let times = self.kept_block_times(&bracket.probes(), drop).await?;
+            if times.is_empty() {
+                return Err(lacks(&(bracket.open.start..=bracket.open.end - 1)));
             }
+            times.into_iter().for_each(|(height, time)| bracket.learn(height, time));
         }
-        Ok(heights.start)
+        Ok(bracket.open.start)
     }
 
     /// The hash of a block. Fails with `NotFound` if the node lacks it.
     pub async fn block_hash(&self, height: u64) -> Result<String> {
-        Ok(self.metas(height..=height).await?.pop().map(|meta| meta.block_id.hash).unwrap_or_default())
+        Ok(self.meta(height).await?.block_id.hash)
     }
 
-    /// The height and time of every block in the range.
-    async fn headers(&self, range: RangeInclusive<u64>) -> Result<Vec<(u64, u64)>> {
-        let entry =
-            |BlockMeta { header, .. }| (header.height, header.time.unix_timestamp().try_into().unwrap_or(0));
-        Ok(self.metas(range).await?.into_iter().map(entry).collect())
+    pub(super) async fn meta(&self, height: u64) -> Result<BlockMeta> {
+        self.kept_metas(height..=height).await?.pop().ok_or_else(|| lacks(&(height..=height)))
     }
 
-    /// Describes up to [`HEADERS`] blocks, newest first.
-    pub(super) async fn metas(&self, range: RangeInclusive<u64>) -> Result<Vec<BlockMeta>> {
-        let params = json!({"minHeight": range.start().to_string(), "maxHeight": range.end().to_string()});
-        let lacks =
-            || Error::NotFound(format!("the node lacks blocks from {} to {}", range.start(), range.end()));
-        let Blockchain { block_metas } =
-            self.call("blockchain", params).await.map_err(|error| match error {
-                Error::Protocol { reason, .. } if reason.starts_with("min height") => lacks(),
-                other => other,
-            })?;
-        // A node that has some of them silently leaves out the others.
-        if !block_metas.iter().rev().map(|meta| meta.header.height).eq(range.clone()) {
-            return Err(lacks());
+    /// Describes up to [`HEADERS`] blocks, newest first, except those that the node has pruned. Fails with `NotFound` if
+    /// it has not reached the newest.
+    pub(super) async fn kept_metas(&self, range: RangeInclusive<u64>) -> Result<Vec<BlockMeta>> {
+        let (oldest, newest) = (*range.start(), *range.end());
+        let params = json!({"minHeight": oldest.to_string(), "maxHeight": newest.to_string()});
+        // A node silently cuts the range to the blocks that it has, and names the cut range if that is empty.
+        let is_behind = |answer: &Result<Blockchain>| match answer {
+            Ok(found) => found.block_metas.first().is_none_or(|meta| meta.header.height < newest),
+            Err(Error::Protocol { reason, .. }) => reason.starts_with(&format!("min height {oldest} ")),
+            Err(_) => false,
+        };
+        let judge = |answer: &Result<Blockchain>| match answer {
+            _ if is_behind(answer) => self.if_missing(newest),
+            Ok(found) if found.block_metas.len() == range.clone().count() => Verdict::Accept,
+            _ => Verdict::Elsewhere,
+        };
+        let answer = self.shared.transport.call(&Call::new("blockchain", params), judge).await?;
+        let metas = match answer {
+            _ if is_behind(&answer) => return Err(lacks(&range)),
+            Err(Error::Protocol { reason, .. }) if reason.starts_with("min height") => Vec::new(),
+            answer => answer?.block_metas,
+        };
+        if !metas.iter().map(|meta| meta.header.height).eq(range.clone().rev().take(metas.len())) {
+            return Err(lacks(&range));
         }
-        Ok(block_metas)
+        Ok(metas)
     }
 
     /// The events of a block outside its transactions, such as the end of an unbonding.
@@ -109,4 +137,12 @@ impl Chain {
             }
         }
     }
+}
+
+fn seconds(meta: &BlockMeta) -> u64 {
+    meta.header.time.unix_timestamp().try_into().unwrap_or(0)
+}
+
+fn lacks(heights: &RangeInclusive<u64>) -> Error {
+    Error::NotFound(format!("the node lacks blocks from {} to {}", heights.start(), heights.end()))
 }

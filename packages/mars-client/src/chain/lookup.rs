@@ -2,26 +2,32 @@
 //!
 //! An index can lack whole blocks, for example those during which its node was stopped. So its silence proves nothing.
 
+use std::collections::HashMap;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use futures_util::future::join_all;
+use futures_util::stream::FuturesOrdered;
 use futures_util::{StreamExt, stream};
 use serde_json::json;
 use tokio::time::timeout;
 
-use super::history::{HEADERS, PARALLEL_REQUESTS};
+use super::history::{BLOCKS_AT_ONCE, HEADERS};
 use super::unpaid::last_block;
-use super::{Chain, Included};
+use super::{Chain, Included, at_height, together};
 use crate::chain::response::{BlockTxs, TxBytes, TxResponse, TxResults, TxSearch};
-use crate::chain::transport::{Call, Verdict};
+use crate::chain::transport::{Call, Travel, Verdict};
 use crate::{Error, Result, tx};
 
 /// How many blocks are read for a transaction that the index lacks: more than a transaction of `marsd` is valid for.
 const RECENT_BLOCKS: u64 = 500;
 /// How often the height is asked for before that, because one address can stand for several nodes.
 const HEIGHT_SAMPLES: usize = 4;
+/// Blocks of up to this many bytes share a request, whose response then stays near a megabyte.
+const SMALL_BLOCK: u64 = 32_000;
+const SMALL_BLOCKS_AT_ONCE: usize = 320;
 const HINT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// What a node says if it has a block, but will never have its results.
@@ -36,6 +42,15 @@ pub struct Missing {
     pub latest: u64,
 }
 
+/// The versions of a transaction, if the index has none that paid its fee.
+#[derive(Default)]
+struct Unsettled<'a> {
+    unpaid: Vec<Included>,
+    unindexed: Vec<&'a str>,
+    /// Why the index could not be asked.
+    no_index: Option<String>,
+}
+
 /// Selects transactions by their bytes.
 type Wanted<'a> = &'a (dyn Fn(&[u8]) -> bool + Sync);
 
@@ -47,20 +62,71 @@ impl Chain {
     /// `Protocol` if no node has an index, and it is not in the last 500 blocks. It may be in an older one. If it is
     /// listed without a fee, `Lookalike`, or `Unconfirmed` if it may have succeeded or still can.
     pub async fn tx(&self, txhash: &str) -> Result<Option<Included>> {
-        Ok(self.tx_until(txhash, None).await?.ok())
+        Ok(self.tx_until(&[txhash], None).await?.ok())
     }
 
-    /// Like [`Chain::tx`], for a transaction that expires after the block `last`. Once that block has passed, this
-    /// reads the 500 blocks up to it, and fails with `Protocol` if some are pruned. A miss is then final.
-    pub async fn tx_until(&self, txhash: &str, last: Option<u64>) -> Result<Result<Included, Missing>> {
-        let unpaid = match self.listing(txhash, last).await? {
-            Ok(found) if !found.used_its_sequence() => found,
-            found => return Ok(found),
+    /// Like [`Chain::tx`], for the versions of a transaction that expires after the block `last`, newest first. Once that
+    /// block has passed, this reads the 500 blocks up to it, and fails with `Protocol` if some are pruned. A miss is then
+    /// final. Without a version that the chain has executed, a refusal counts only if it has met every version.
+    pub async fn tx_until(&self, versions: &[&str], last: Option<u64>) -> Result<Result<Included, Missing>> {
+        let Unsettled { mut unpaid, mut unindexed, no_index } = match self.in_index(versions).await? {
+            Ok(paid) => return Ok(Ok(paid)),
+            Err(unsettled) => unsettled,
         };
+        let mut outcomes = Vec::new();
+        while !unindexed.is_empty() {
+            match self.listing(&unindexed, last, no_index.as_deref()).await {
+                Ok(Ok(paid)) if paid.used_its_sequence() => return Ok(Ok(paid)),
+                Ok(Ok(found)) => {
+                    unindexed.retain(|txhash| !txhash.eq_ignore_ascii_case(&found.txhash));
+                    unpaid.push(found);
+                }
+                unfound => {
+                    outcomes.push(unfound);
+                    break;
+                }
+            }
+        }
+        for listing in unpaid {
+            match self.behind_unpaid(listing).await {
+                Ok(paid) if paid.used_its_sequence() => return Ok(Ok(paid)),
+                refused => outcomes.push(refused.map(Ok)),
+            }
+        }
+        let outcomes: Vec<_> = outcomes.into_iter().collect::<Result<_>>()?;
+        outcomes
+            .into_iter()
+            .reduce(Result::and)
+            .ok_or_else(|| Error::internal("a transaction has no version"))
+    }
+
+    /// The first of these versions that the index knows to have paid its fee.
+    async fn in_index<'a>(&self, versions: &[&'a str]) -> Result<Result<Included, Unsettled<'a>>> {
+        let (mut answers, mut unsettled) = (FuturesOrdered::new(), Unsettled::default());
+        for txhash in versions {
+            answers.push_back(self.indexed(txhash, Verdict::Elsewhere));
+        }
+        for txhash in versions {
+            match answers.next().await {
+                Some(Ok(Some(paid))) if paid.used_its_sequence() => return Ok(Ok(paid)),
+                Some(Ok(Some(found))) => unsettled.unpaid.push(found),
+                Some(Ok(None)) | None => unsettled.unindexed.push(txhash),
+                Some(Err(Error::Protocol { reason, .. })) => {
+                    unsettled.unindexed.push(txhash);
+                    unsettled.no_index = Some(reason);
+                }
+                Some(Err(error)) => return Err(error),
+            }
+        }
+        Ok(Err(unsettled))
+    }
+
+    /// The listing of the same transaction that paid its fee, or `unpaid` itself once there can be none.
+    async fn behind_unpaid(&self, unpaid: Included) -> Result<Included> {
         let reason = match self.paid_listing(&unpaid).await {
-            Ok(Some(paid)) => return Ok(Ok(paid)),
+            Ok(Some(paid)) => return Ok(paid),
             Err(error @ Error::Lookalike { .. }) => return Err(error),
-            Err(Error::NotIncluded { .. }) => return Ok(Ok(unpaid)),
+            Err(Error::NotIncluded { .. }) => return Ok(unpaid),
             Ok(None) => unpaid.describe_unpaid(),
             Err(error) => format!("{}; {error}", unpaid.describe_unpaid()),
         };
@@ -87,34 +153,43 @@ impl Chain {
             .collect()
     }
 
-    async fn listing(&self, txhash: &str, last: Option<u64>) -> Result<Result<Included, Missing>> {
-        let no_index = match self.indexed(txhash, Verdict::Elsewhere).await {
-            Ok(Some(found)) => return Ok(Ok(found)),
-            Ok(None) => None,
-            Err(Error::Protocol { reason, .. }) => Some(reason),
-            Err(error) => return Err(error),
-        };
-        let mut latest = 0;
-        for _ in 0..HEIGHT_SAMPLES {
-            latest = latest.max(self.executed_height().await?);
-        }
+    /// Reads the recent blocks once for all these versions.
+    async fn listing(
+        &self,
+        versions: &[&str],
+        last: Option<u64>,
+        no_index: Option<&str>,
+    ) -> Result<Result<Included, Missing>> {
+        let latest = self.highest_height().await?;
         let passed = last.filter(|last| *last <= latest);
         let end = passed.unwrap_or(latest);
-        let count =
-            match self.in_recent_blocks(end, &|bytes| tx::hash(bytes).eq_ignore_ascii_case(txhash)).await? {
-                Ok(found) => return Ok(Ok(found)),
-                Err(count) => count,
-            };
+        let wanted = |bytes: &[u8]| {
+            let txhash = tx::hash(bytes);
+            versions.iter().any(|version| version.eq_ignore_ascii_case(&txhash))
+        };
+        let count = match self.in_recent_blocks(end, &wanted).await? {
+            Ok(found) => return Ok(Ok(found)),
+            Err(count) => count,
+        };
         let doubt = match passed {
-            Some(_) => (count < end.min(RECENT_BLOCKS)).then(|| "it has pruned blocks".into()),
+            Some(_) => (count < end.min(RECENT_BLOCKS)).then_some("it has pruned blocks"),
             None => no_index.filter(|_| count < end),
         };
         match doubt {
             Some(doubt) => Err(self.protocol(format!(
-                "{doubt}; {txhash} is not in the {count} blocks up to {end}, but may be in an older one"
+                "{doubt}; {} is not in the {count} blocks up to {end}, but may be in an older one",
+                versions.join(" ")
             ))),
             None => Ok(Err(Missing { read: end.saturating_sub(count).saturating_add(1)..=end, latest })),
         }
+    }
+
+    async fn highest_height(&self) -> Result<u64> {
+        let fresh = Self { memory: None, ..self.clone() };
+        // Until a height is known, requests for it are merged into one.
+        let first = fresh.executed_height().await?;
+        let others = together((1..HEIGHT_SAMPLES).map(|_| fresh.executed_height())).await?;
+        Ok(others.into_iter().fold(first, u64::max))
     }
 
     /// Looks a transaction up in the index. `if_missing` says whether to try other nodes then.
@@ -137,13 +212,17 @@ impl Chain {
         wanted: Wanted<'_>,
     ) -> Result<Result<Included, u64>> {
         let count = latest.min(RECENT_BLOCKS);
-        let (mut end, before) = (latest, latest - count);
-        let mut unpaid = None;
-        while end > before {
-            let start = end.saturating_sub(HEADERS).max(before);
-            let mut listings = stream::iter(self.filled_blocks(start + 1..=end).await)
-                .map(|height| async move { (height, self.in_block(height, wanted).await) })
-                .buffered(PARALLEL_REQUESTS);
+        let (before, mut unpaid) = (latest - count, None);
+        // Most transactions that are looked for are in the newest blocks.
+        let middle = latest.saturating_sub(HEADERS).max(before);
+        for heights in [middle + 1..=latest, before + 1..=middle] {
+            let blocks = self.filled_blocks(heights).await;
+            let large = blocks.iter().filter(|(_, travel)| *travel == Travel::Alone).count();
+            let mut listings = stream::iter(blocks)
+                .map(
+                    |(height, travel)| async move { (height, self.read_block(height, travel, wanted).await) },
+                )
+                .buffered(if large > BLOCKS_AT_ONCE { BLOCKS_AT_ONCE } else { SMALL_BLOCKS_AT_ONCE });
             while let Some((height, listing)) = listings.next().await {
                 match listing {
                     Ok(Some(found)) if found.used_its_sequence() => return Ok(Ok(found)),
@@ -153,24 +232,35 @@ impl Chain {
                     Err(error) => return Err(error),
                 }
             }
-            end = start;
         }
         Ok(unpaid.ok_or(count))
     }
 
-    /// These blocks, newest first, without those that their headers show to be empty.
-    async fn filled_blocks(&self, heights: RangeInclusive<u64>) -> Vec<u64> {
-        match self.metas(heights.clone()).await {
-            Ok(metas) => {
-                metas.iter().filter(|meta| meta.num_txs > 0).map(|meta| meta.header.height).collect()
-            }
-            Err(_) => heights.rev().collect(),
+    /// These blocks, newest first, without those that their headers show to be empty, and how to ask for each.
+    async fn filled_blocks(&self, heights: RangeInclusive<u64>) -> Vec<(u64, Travel)> {
+        let (mut pages, mut end) = (Vec::new(), *heights.end());
+        while heights.contains(&end) {
+            pages.push(self.kept_metas(end.saturating_sub(HEADERS - 1).max(*heights.start())..=end));
+            end = end.saturating_sub(HEADERS);
         }
+        let metas = join_all(pages).await.into_iter().flatten().flatten();
+        let metas: HashMap<_, _> = metas.map(|meta| (meta.header.height, meta)).collect();
+        let filled = |height| match metas.get(&height) {
+            Some(meta) if meta.num_txs == 0 => None,
+            Some(meta) if (1..=SMALL_BLOCK).contains(&meta.block_size) => Some((height, Travel::Batched)),
+            // A block whose header cannot be read may hold anything.
+            _ => Some((height, Travel::Alone)),
+        };
+        heights.rev().filter_map(filled).collect()
     }
 
     /// Finds a `wanted` transaction in a block: the one that used its sequence, or else the first.
     pub(super) async fn in_block(&self, height: u64, wanted: Wanted<'_>) -> Result<Option<Included>> {
-        let txs = self.block_txs(height).await?;
+        self.read_block(height, Travel::Alone, wanted).await
+    }
+
+    async fn read_block(&self, height: u64, travel: Travel, wanted: Wanted<'_>) -> Result<Option<Included>> {
+        let txs = self.block_txs(height, travel).await?;
         let Some(first) = txs.iter().find(|tx| wanted(&tx.0)) else { return Ok(None) };
         let unavailable = |why: &dyn std::fmt::Display| {
             let txhash = tx::hash(&first.0);
@@ -188,8 +278,9 @@ impl Chain {
             .min_by_key(|found| !found.used_its_sequence()))
     }
 
-    pub(super) async fn block_txs(&self, height: u64) -> Result<Vec<TxBytes>> {
-        let BlockTxs { block } = self.call_at("block", Some(height)).await?;
+    async fn block_txs(&self, height: u64, travel: Travel) -> Result<Vec<TxBytes>> {
+        let call = Call { travel, ..Call::new("block", at_height(Some(height))?) };
+        let BlockTxs { block } = self.call_about(call, Some(height)).await?;
         if block.header.height != height {
             return Err(self.protocol(format!("it returned block {}, not {height}", block.header.height)));
         }

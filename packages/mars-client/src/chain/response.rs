@@ -102,6 +102,9 @@ pub(crate) struct BlockMeta {
     pub block_id: BlockId,
     #[serde(deserialize_with = "number")]
     pub num_txs: u64,
+    /// In bytes; 0 if the node does not say.
+    #[serde(default, deserialize_with = "number")]
+    pub block_size: u64,
     pub header: Header,
 }
 

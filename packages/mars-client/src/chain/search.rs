@@ -1,8 +1,10 @@
 //! Searches a node's index for transactions and blocks, by their events.
 //!
 //! For every page, CometBFT loads and sorts all results of the search. Paging through a long history would take
-//! quadratic time, so a `Scan` instead asks for ranges of heights that each fit one page. Anyone can pay
-//! an account in transactions of megabytes, so the page shrinks whenever it does not arrive.
+//! quadratic time, so a `Scan` instead asks for ranges of heights that each fit one page, or at most a few. Anyone can
+//! pay an account in transactions of megabytes, so the page shrinks whenever it does not arrive.
+
+mod parts;
 
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -12,13 +14,16 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use super::response::{BlockSearch, TxSearch};
-use super::transport::{Call, Verdict};
-use super::{Chain, Included, POLL_INTERVAL};
+use super::transport::{Call, Unanswered, Verdict};
+use super::{Chain, Included, POLL_INTERVAL, together};
 use crate::{Error, Result};
 
 /// The most results that a node returns at once.
 pub const MAX_PAGE: u64 = 100;
-const FIRST_SPAN: u64 = 1_024;
+/// Some months of blocks. Most accounts have few results in them, and for the others the node loads each once more.
+const FIRST_SPAN: u64 = 1 << 22;
+/// A range with up to this many full pages of transactions is read at once, instead of being cut.
+const PAGES_AT_ONCE: u64 = 10;
 /// How much longer a range may be than the one before it.
 const MAX_GROWTH: u64 = 8;
 /// How much smaller the page and its range get after a failure.
@@ -45,24 +50,18 @@ impl Page {
 }
 
 impl Chain {
-    /// A page of the transactions whose events match a query, and their number on all pages. It needs an index.
-    pub async fn search_txs(&self, query: &str, page: Page) -> Result<(Vec<Included>, u64)> {
-        let TxSearch { txs, total_count } = self.call("tx_search", page.params(query)).await?;
-        Ok((txs.into_iter().map(|found| self.included(found)).collect(), total_count))
-    }
-
     /// Waits until searches find what is in a block. A node indexes it after its state can be queried.
     pub(crate) async fn wait_for_index(&self, height: u64) -> Result<()> {
-        let has_txs = !self.block_txs(height).await?.is_empty();
         let (start, one) = (Instant::now(), Page { size: 1, ..Page::FIRST });
+        let [of_txs, of_block] = ["tx", "block"].map(|kind| format!("{kind}.height={height}"));
         loop {
-            let found = match has_txs {
-                true => self.search_txs(&format!("tx.height={height}"), one).await?.1,
-                false => {
-                    let params = one.params(&format!("block.height={height}"));
-                    self.call::<BlockSearch>("block_search", params).await?.total_count
-                }
-            };
+            // Only the header tells which search counts, but waiting for it would cost a round trip.
+            let (meta, txs, blocks) = tokio::join!(
+                self.meta(height),
+                self.ask_index::<TxSearch>("tx_search", &of_txs, one),
+                self.ask_index::<BlockSearch>("block_search", &of_block, one)
+            );
+            let found = if meta?.num_txs > 0 { txs??.total_count } else { blocks??.total_count };
             if found > 0 {
                 return Ok(());
             }
@@ -71,6 +70,26 @@ impl Chain {
             }
             sleep(POLL_INTERVAL).await;
         }
+    }
+
+    async fn tx_page(&self, query: &str, page: Page) -> Result<Result<(Vec<Included>, u64)>, Unanswered> {
+        let found = self.ask_index("tx_search", query, page).await?;
+        Ok(found.map(|TxSearch { txs, total_count }| {
+            (txs.into_iter().map(|found| self.included(found)).collect(), total_count)
+        }))
+    }
+
+    /// The inner result is a node's response.
+    async fn ask_index<T: DeserializeOwned>(
+        &self,
+        method: &str,
+        query: &str,
+        page: Page,
+    ) -> Result<Result<T>, Unanswered> {
+        // Asking again for a page that was too large would only load the node.
+        let call = Call { repeat_if_lost: page.size == 1, ..Call::new(method, page.params(query)) };
+        let judge = |found: &Result<T>| if found.is_ok() { Verdict::Accept } else { Verdict::Elsewhere };
+        self.shared.transport.call(&call, judge).await
     }
 }
 
@@ -87,33 +106,45 @@ pub(crate) struct Scan<'a> {
 
 impl<'a> Scan<'a> {
     pub fn new(chain: &'a Chain, condition: &'a str, heights: RangeInclusive<u64>) -> Self {
-        Self { chain, condition, left: heights, span: FIRST_SPAN, page: Page::FIRST }
+        let span = FIRST_SPAN.min(heights.end().saturating_sub(*heights.start()).saturating_add(1));
+        Self { chain, condition, left: heights, span, page: Page::FIRST }
     }
 
-    /// The next transactions, which may be none, or `None` at the end. Each is the listing that paid its fee.
-    pub async fn next_txs(&mut self) -> Result<Option<Vec<Included>>> {
-        let Some((query, heights)) = self.query("tx.height") else { return Ok(None) };
+    /// The next transactions, which may be none even while heights are left. Each is the listing that paid its fee.
+    pub async fn next_txs(&mut self) -> Result<Vec<Included>> {
+        let Some((query, heights)) = self.query("tx.height") else { return Ok(Vec::new()) };
         let found = self.txs(&query, &heights).await;
-        self.shrink_on_failure(found).map(Some)
+        self.shrink_on_failure(found)
     }
 
     /// The same for the heights of blocks.
-    pub async fn next_blocks(&mut self) -> Result<Option<Vec<u64>>> {
-        let Some((query, heights)) = self.query("block.height") else { return Ok(None) };
+    pub async fn next_blocks(&mut self) -> Result<Vec<u64>> {
+        let Some((query, heights)) = self.query("block.height") else { return Ok(Vec::new()) };
         let found = self.blocks(&query, &heights).await;
-        self.shrink_on_failure(found).map(Some)
+        self.shrink_on_failure(found)
     }
 
     async fn txs(&mut self, query: &str, heights: &RangeInclusive<u64>) -> Result<Vec<Included>> {
         let (mut txs, total) = self.tx_page(query, 1).await?;
-        // If a proposer lists a transaction again, the index finds it at its true height, but returns the failed copy.
-        let has_copies = !txs.iter().all(Included::used_its_sequence);
-        if heights.start() != heights.end() && (total > self.page.size || has_copies) {
+        let (pages, can_narrow) = (total.div_ceil(self.page.size), heights.start() != heights.end());
+        // A page has shrunk because its transactions were large.
+        let at_once = if self.page.size == MAX_PAGE { PAGES_AT_ONCE } else { 1 };
+        if can_narrow && pages > at_once {
             self.narrow(heights, txs.last().map(|tx| tx.height));
             return Ok(Vec::new());
         }
-        for number in 2..=total.div_ceil(self.page.size) {
-            txs.extend(self.tx_page(query, number).await?.0);
+        // If a proposer lists a transaction again, the index finds it at its true height, but returns the failed copy.
+        let hides_a_height = |txs: &[Included]| can_narrow && !txs.iter().all(Included::used_its_sequence);
+        let mut read = 1;
+        while read < pages && !hides_a_height(&txs) {
+            let numbers = read + 1..=pages.min(read + at_once);
+            let more = together(numbers.map(|number| self.tx_page(query, number))).await?;
+            txs.extend(more.into_iter().flat_map(|(txs, _)| txs));
+            read += at_once;
+        }
+        if hides_a_height(&txs) {
+            self.narrow(heights, None);
+            return Ok(Vec::new());
         }
         for tx in txs.iter_mut().filter(|tx| !tx.used_its_sequence()) {
             if let Some(paid) = self.chain.in_block(*heights.start(), &|bytes| bytes == tx.tx).await? {
@@ -124,7 +155,8 @@ impl<'a> Scan<'a> {
     }
 
     async fn blocks(&mut self, query: &str, heights: &RangeInclusive<u64>) -> Result<Vec<u64>> {
-        let BlockSearch { blocks, total_count: total } = self.search("block_search", query, 1).await?;
+        let BlockSearch { blocks, total_count: total } =
+            self.chain.ask_index("block_search", query, self.page).await??;
         let found: Vec<u64> = blocks.iter().map(|found| found.block.header.height).collect();
         if heights.start() != heights.end() && total > self.page.size {
             self.narrow(heights, found.last().copied());
@@ -134,16 +166,7 @@ impl<'a> Scan<'a> {
     }
 
     async fn tx_page(&self, query: &str, number: u64) -> Result<(Vec<Included>, u64)> {
-        let TxSearch { txs, total_count } = self.search("tx_search", query, number).await?;
-        Ok((txs.into_iter().map(|found| self.chain.included(found)).collect(), total_count))
-    }
-
-    async fn search<T: DeserializeOwned>(&self, method: &str, query: &str, number: u64) -> Result<T> {
-        let params = Page { number, ..self.page }.params(query);
-        // Asking again for a page that was too large would only load the node.
-        let call = Call { repeat_if_lost: self.page.size == 1, ..Call::new(method, params) };
-        let judge = |found: &Result<T>| if found.is_ok() { Verdict::Accept } else { Verdict::Elsewhere };
-        self.chain.shared.transport.call(&call, judge).await?
+        self.chain.tx_page(query, Page { number, ..self.page }).await?
     }
 
     fn shrink_on_failure<T>(&mut self, found: Result<Vec<T>>) -> Result<Vec<T>> {

@@ -9,8 +9,11 @@ use mars_types::payments::{
 
 use super::RowKind;
 use crate::Result;
-use crate::chain::Chain;
+use crate::chain::{Chain, together};
 use crate::protocol::list::PAGE;
+
+/// The most payments that the contract returns at once.
+const PAYMENTS: usize = 100;
 
 pub struct Ledger {
     pub chain_id: String,
@@ -33,25 +36,18 @@ impl Ledger {
     /// lists only grow, and refunds are read last, so every dated refund that counts in a payment's `refunded`
     /// is among them.
     pub async fn read(chain: &Chain, contract: &str, merchant: u32) -> Result<Self> {
-        let chain_id = chain.status().await?.chain_id;
-        let time = chain.block_time().await?;
         // The lists of a merchant that does not exist would be empty.
-        chain.smart::<MerchantResponse>(contract, &QueryMsg::Merchant { merchant }).await?;
-
-        let after = |last: Option<&PaymentResponse>| QueryMsg::Payments {
-            merchant,
-            start_after: last.map(|last| last.payment),
-            limit: PAGE,
-        };
-        let payments = chain.list(contract, after, |page: PaymentsResponse| page.payments).await?;
-
+        let query = QueryMsg::Merchant { merchant };
+        let (status, time, MerchantResponse { payments: count, .. }) =
+            tokio::try_join!(chain.status(), chain.block_time(), chain.smart(contract, &query))?;
+        let payments = payments(chain, contract, merchant, count).await?;
         let after = |last: Option<&RefundResponse>| QueryMsg::Refunds {
             merchant,
             start_after: last.map(|last| last.refund),
             limit: PAGE,
         };
         let refunds = chain.list(contract, after, |page: RefundsResponse| page.refunds).await?;
-        Ok(Self { chain_id, time, payments, refunds })
+        Ok(Self { chain_id: status.chain_id, time, payments, refunds })
     }
 
     /// Payments and refunds, oldest first.
@@ -76,5 +72,26 @@ impl Ledger {
         }
         entries.sort_by_key(|entry| entry.time);
         entries
+    }
+}
+
+/// All payments of a merchant that has at least `count`. They are numbered from 1, so no page waits for another.
+async fn payments(chain: &Chain, contract: &str, merchant: u32, count: u64) -> Result<Vec<PaymentResponse>> {
+    let pages = (0..=count).step_by(PAYMENTS).map(|start| {
+        let after = move |last: Option<&PaymentResponse>| QueryMsg::Payments {
+            merchant,
+            start_after: Some(last.map_or(start, |last| last.payment)),
+            limit: PAGE,
+        };
+        let is_last = usize::try_from(count - start).is_ok_and(|left| left < PAYMENTS);
+        let length = if is_last { usize::MAX } else { PAYMENTS };
+        chain.list_up_to(contract, after, |page: PaymentsResponse| page.payments, length)
+    });
+    let all: Vec<PaymentResponse> = together(pages).await?.into_iter().flatten().collect();
+    match (1..).zip(&all).find(|(number, found)| found.payment != *number) {
+        Some((number, _)) => {
+            Err(chain.protocol(format!("it left out payment {number} of merchant {merchant}")))
+        }
+        None => Ok(all),
     }
 }

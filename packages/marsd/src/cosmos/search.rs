@@ -2,8 +2,8 @@
 
 use clap::{Args, ValueEnum, value_parser};
 use mars_client::Error;
-use mars_client::chain::Chain;
 use mars_client::chain::search::{MAX_PAGE, Page};
+use mars_client::chain::{Chain, Included, together};
 use mars_format::figures::count;
 use serde_json::{Value, json};
 
@@ -39,21 +39,26 @@ impl Txs {
     pub async fn run(self, chain: &Chain) -> Outcome {
         let Self { query, page, limit, order_by } = self;
         let wanted = Page { number: page, size: limit, newest_first: order_by == Order::Desc };
-        let (mut txs, total) = chain.search_txs(&query, wanted).await.map_err(as_mistake)?;
-        // The index may hold only a failed copy of a transaction that succeeded.
-        for tx in txs.iter_mut().filter(|tx| !tx.used_its_sequence()) {
-            if let Ok(Some(paid)) = chain.tx(&tx.txhash).await {
-                *tx = paid;
-            }
-        }
+        let (txs, total) = chain.search_txs(&query, wanted).await.map_err(as_mistake)?;
+        let txs = together(txs.into_iter().map(|tx| settled(chain, tx))).await?;
+        // The index outlives the blocks that a node has pruned.
+        let times = chain.kept_block_times(&txs.iter().map(|(tx, _)| tx.height).collect(), drop).await?;
         let (mut rows, mut entries) = (Vec::new(), Vec::<Value>::new());
-        for tx in &txs {
-            let time = chain.time_of(tx.height).await.ok();
+        for (tx, doubt) in &txs {
+            let time = times.get(&tx.height).copied();
             let actions: Vec<&str> =
                 tx.attributes("message", "action").filter_map(|url| url.rsplit('.').next()).collect();
-            let result = if tx.code == 0 { actions.join(" ") } else { "failed".into() };
+            let result = match (tx.code, doubt) {
+                (0, _) => actions.join(" "),
+                (_, None) => "failed".into(),
+                (_, Some(_)) => "outcome unknown; see marsd query tx".into(),
+            };
             rows.push([tx.txhash.clone(), tx.height.to_string(), time_text(time), result]);
-            entries.push(whole_json(tx, time));
+            let mut entry = whole_json(tx, time);
+            if let (Some(object), Some(doubt)) = (entry.as_object_mut(), doubt) {
+                object.insert("unconfirmed".into(), doubt.as_str().into());
+            }
+            entries.push(entry);
         }
         let pages = total.div_ceil(limit);
         let mut text = list(&["txhash", ">height", "time", "messages"], rows).to_string();
@@ -67,6 +72,21 @@ impl Txs {
         let json = json!({"total_count": total.to_string(), "count": txs.len().to_string(), "page_number": page.to_string(),
             "page_total": pages.to_string(), "limit": limit.to_string(), "txs": entries});
         Ok(Output::new(json, text))
+    }
+}
+
+/// The index may hold only a failed copy of a transaction that succeeded. Returns the listing that counts, and the
+/// reason if that is in doubt.
+async fn settled(chain: &Chain, tx: Included) -> Result<(Included, Option<String>), Error> {
+    if tx.used_its_sequence() {
+        return Ok((tx, None));
+    }
+    // Few rows get here, and each would otherwise have the size of this lookup.
+    match Box::pin(chain.tx(&tx.txhash)).await {
+        Ok(found) => Ok((found.unwrap_or(tx), None)),
+        Err(Error::Lookalike { .. }) => Ok((tx, None)),
+        Err(Error::Unconfirmed { reason, .. }) => Ok((tx, Some(reason))),
+        Err(error) => Err(error),
     }
 }
 

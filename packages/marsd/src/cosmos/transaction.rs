@@ -1,6 +1,6 @@
 use clap::Args;
 use mars_client::Error;
-use mars_client::chain::{Chain, Included, Missing};
+use mars_client::chain::{Included, Missing};
 use mars_format::figures::{rfc3339, utc};
 use serde_json::Value;
 
@@ -33,7 +33,8 @@ impl Transaction {
         let records_of = |versions: &[String]| context.record.of_transaction(versions).unwrap_or_default();
         let records = records_of(&versions);
         let last_block = self.last_block.or_else(|| records.first()?.sent.last_block());
-        let found = included_version(context.chain(), &versions, last_block).await?;
+        let newest_first: Vec<&str> = versions.iter().rev().map(String::as_str).collect();
+        let found = context.chain().tx_until(&newest_first, last_block).await?;
         let tx = found.map_err(|missing| self.not_found(&missing, last_block))?;
         // Unrelated hashes may have been given, whose outcome this does not show.
         let answered = records_of(&replacements::versions(context, &tx.txhash)?);
@@ -42,7 +43,7 @@ impl Transaction {
         }
         context.record.answer(answered);
         let (messages, note) = contents(&tx.tx);
-        // The index outlives the blocks that a node has pruned.
+        // The index outlives the blocks that a node has pruned, and no failure may hide an outcome that is known.
         let time = context.chain().time_of(tx.height).await.ok();
         let mut rows = vec![
             ("txhash", tx.txhash.clone()),
@@ -98,21 +99,4 @@ pub fn whole_json(tx: &Included, time: Option<u64>) -> Value {
 
 pub fn time_text(time: Option<u64>) -> String {
     time.map_or_else(|| "unknown: the node did not return its block".into(), utc)
-}
-
-/// The version that the chain has executed. Without one, a refusal counts only if it has met every version.
-async fn included_version(
-    chain: &Chain,
-    versions: &[String],
-    last_block: Option<u64>,
-) -> Result<Result<Included, Missing>, Error> {
-    let mut unpaid = Vec::new();
-    for hash in versions.iter().rev() {
-        match chain.tx_until(hash, last_block).await {
-            Ok(Ok(tx)) if tx.used_its_sequence() => return Ok(Ok(tx)),
-            other => unpaid.push(other),
-        }
-    }
-    let unpaid: Vec<_> = unpaid.into_iter().collect::<Result<_, _>>()?;
-    unpaid.into_iter().reduce(Result::and).ok_or_else(|| Error::internal("a transaction has no version"))
 }

@@ -13,11 +13,11 @@ use crate::proxy;
 use crate::sender::Sender;
 use crate::start::{Running, http};
 
-fn payee() -> String {
+pub fn payee() -> String {
     AccountId::new("mars", &[7; 20]).unwrap().to_string()
 }
 
-fn deployed() -> (Protocol, Running) {
+pub fn deployed() -> (Protocol, Running) {
     let home = Home::deployed();
     let chain = Running::with(&home, &[]);
     let mars = Protocol { home };
@@ -64,7 +64,7 @@ fn refusal(mars: &Protocol, line: &str) -> String {
     mars.home.error(5, &line.split(' ').collect::<Vec<_>>())["message"].as_str().unwrap().into()
 }
 
-fn pay_usdc(sender: &Sender, amount: u32) -> Any {
+pub fn pay_usdc(sender: &Sender, amount: u32) -> Any {
     message::bank_send(
         &sender.address,
         &payee(),
@@ -240,6 +240,10 @@ fn crowded_blocks_and_relisted_transactions_are_read_whole() {
     let page = mars.run(&format!("{search} --limit 50 --page 2"));
     assert_eq!([&page["total_count"], &page["page_total"], &page["count"]], ["230", "5", "50"]);
     assert_eq!(page["txs"][0], mars.run(&format!("query tx {}", hashes[50])));
+    for flags in ["", " --limit 45 --page 6", " --limit 97 --page 2 --order-by desc"] {
+        let command = format!("{search}{flags}");
+        assert_eq!(mars.run(&format!("{command} --node {node}")), mars.run(&command), "in parts: {flags}");
+    }
     assert!(mars.text(&format!("{search} --order_by desc")).contains("Page 1 of 3, with 230 transactions"));
     for (arguments, reason) in [
         (format!("{search} --page 4"), "page should be"),
@@ -248,6 +252,55 @@ fn crowded_blocks_and_relisted_transactions_are_read_whole() {
         let error = mars.home.error(2, &arguments.split(' ').collect::<Vec<_>>());
         assert!(error["message"].as_str().unwrap().contains(reason), "{error}");
     }
+    chain.stop();
+}
+
+#[test]
+fn a_new_transaction_does_not_shift_a_page_that_is_read_in_parts() {
+    let (mars, chain) = deployed();
+    let sender = Sender::new(&mars, "minter");
+    (1..=25).for_each(|amount| drop(sender.send(&[pay_usdc(&sender, amount)])));
+    let command = format!("query txs --query transfer.recipient='{}' --limit 12 --order-by desc", payee());
+    let whole = mars.run(&command);
+    let node = proxy::start(&chain.rpc, move |_, reply| match reply["result"]["txs"].as_array() {
+        Some(txs) if txs.len() > 2 => Some(json!("cut off")),
+        Some(_) => {
+            sender.send(&[pay_usdc(&sender, 99)]);
+            Some(reply)
+        }
+        None => Some(reply),
+    });
+    assert_eq!(mars.run(&format!("{command} --node {node}")), whole);
+    chain.stop();
+}
+
+#[test]
+fn only_a_pruned_block_has_no_time() {
+    let (mars, chain) = deployed();
+    let sender = Sender::new(&mars, "minter");
+    let heights = [1, 2].map(|amount| sender.send(&[pay_usdc(&sender, amount)]).height);
+    let command = format!("query txs --query transfer.recipient='{}'", payee());
+    let without = |height: u64, mut replies: usize| {
+        let node = proxy::start(&chain.rpc, move |_, mut reply| {
+            if let Some(Value::Array(metas)) =
+                reply.pointer_mut("/result/block_metas").filter(|_| replies > 0)
+            {
+                metas.retain(|meta| meta["header"]["height"] != *height.to_string());
+                replies -= 1;
+            }
+            Some(reply)
+        });
+        mars.run(&format!("{command} --node {node}"))
+    };
+    let mut whole = mars.run(&command);
+    assert_eq!(without(heights[1], 5), whole, "a node that lags is waited for");
+    whole["txs"][0]["timestamp"] = Value::Null;
+    assert_eq!(without(heights[0], usize::MAX), whole);
+
+    let failing = proxy::start(&chain.rpc, |call, reply| {
+        Some(if call["method"] == "blockchain" { node_error(call, "out of order") } else { reply })
+    });
+    mars.home.exits(4, &format!("{command} --node {failing}").split(' ').collect::<Vec<_>>());
     chain.stop();
 }
 

@@ -62,12 +62,18 @@ impl Node {
         let mut reader = BufReader::new(stream);
         let head = (&mut reader).lines().map(Result::unwrap).take_while(|line| !line.is_empty());
         let length = head.filter_map(|line| line.strip_prefix("content-length: ")?.parse::<u64>().ok()).sum();
-        let call: Value = serde_json::from_reader(reader.take(length)).unwrap();
-        let response = match self.respond(call["method"].as_str().unwrap(), &call["params"]) {
+        let response = self.reply(&serde_json::from_reader(reader.take(length)).unwrap());
+        stream.write_all(format!("HTTP/1.0 200 OK\r\n\r\n{response}").as_bytes()).unwrap();
+    }
+
+    fn reply(&mut self, call: &Value) -> Value {
+        if let Some(batch) = call.as_array() {
+            return batch.iter().map(|call| self.reply(call)).collect();
+        }
+        match self.respond(call["method"].as_str().unwrap(), &call["params"]) {
             Ok(result) => json!({"id": call["id"], "result": result}),
             Err(data) => json!({"id": call["id"], "error": {"code": -32_603, "message": "", "data": data}}),
-        };
-        stream.write_all(format!("HTTP/1.0 200 OK\r\n\r\n{response}").as_bytes()).unwrap();
+        }
     }
 
     fn respond(&mut self, method: &str, params: &Value) -> Result<Value, &'static str> {

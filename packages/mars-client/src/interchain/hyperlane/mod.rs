@@ -55,14 +55,14 @@ pub fn usdm_denom(network: &Network) -> Result<String> {
 impl Hyperlane {
     pub async fn query(mars: &Mars) -> Result<Self> {
         let (address, usdm) = (mars.contract(KEY)?.to_string(), usdm_denom(mars.network())?);
-        let config = mars.hyperlane().config().await?;
+        let contract = mars.hyperlane();
+        let (config, state) = tokio::try_join!(contract.config(), contract.routes())?;
         if config.denom != usdm {
             return Err(Error::Config(format!(
                 "the Hyperlane contract locks {:?}, but USDM's coin is {usdm:?}",
                 config.denom
             )));
         }
-        let state = mars.hyperlane().routes().await?;
         Ok(Self { address, config, state })
     }
 

@@ -4,7 +4,7 @@ use mars_types::Contract;
 use mars_types::governance::{ConfigResponse, QueryMsg};
 
 use super::KEY;
-use crate::chain::Chain;
+use crate::chain::{Chain, together};
 use crate::{Error, Mars, Result};
 
 const DAO: &str = Contract::Governance.info().key;
@@ -30,12 +30,10 @@ async fn registered(chain: &Chain, dao: &str) -> Result<Vec<String>> {
 }
 
 async fn only_one(chain: &Chain, candidates: Vec<String>) -> Result<Option<String>> {
-    let mut found = Vec::new();
-    for address in candidates {
-        if chain.claims_to_be(&address, Contract::Hyperlane).await? {
-            found.push(address);
-        }
-    }
+    let claims = candidates.iter().map(|address| chain.claims_to_be(address, Contract::Hyperlane));
+    let claims = together(claims).await?;
+    let mut found: Vec<_> =
+        candidates.into_iter().zip(claims).filter_map(|(it, is_one)| is_one.then_some(it)).collect();
     if found.len() > 1 {
         return Err(Error::Config(format!(
             "the MarsDAO has several Hyperlane contracts: {}; add the right one to the network file under mars.contracts.{KEY}",

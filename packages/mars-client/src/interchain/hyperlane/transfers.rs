@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::{Hyperlane, address};
 use crate::chain::search::Page;
-use crate::chain::{Chain, Event, Included};
+use crate::chain::{Chain, Event, Included, together};
 use crate::{Error, Result};
 
 /// The attribute in which the chain names an event's contract.
@@ -44,17 +44,22 @@ impl Hyperlane {
     /// Finds transfers by a message ID, or by the hash of a transaction on this chain.
     pub async fn transfers(&self, chain: &Chain, hash: &str) -> Result<Vec<Transfer>> {
         let id = parse_hash(hash)?;
-        if let Some(returned) = self.returned(chain, id.clone()).await? {
-            return Ok(vec![returned]);
-        }
-        if let Some(tx) = chain.tx(&id.to_hex()).await? {
-            return self.transfers_in(chain, &tx.success()?).await;
-        }
         let kind = kind::<RouteSent>();
         let query = format!("{kind}.{ID}='{id}' AND {kind}.{EMITTER}='{}'", self.address);
-        let (txs, _) = chain.search_txs(&query, Page::FIRST).await?;
-        let sent = txs.iter().flat_map(|tx| self.sent_in(tx)).find(|sent| sent.message_id == id);
-        sent.map(|sent| vec![Transfer::Sent(sent)]).ok_or_else(|| {
+        let (returned, searched) =
+            tokio::join!(self.returned(chain, id.clone()), chain.search_txs(&query, Page::FIRST));
+        if let Some(returned) = returned? {
+            return Ok(vec![returned]);
+        }
+        let sent = searched
+            .map(|(txs, _)| txs.iter().flat_map(|tx| self.sent_in(tx)).find(|it| it.message_id == id));
+        // This comes last, because it reads hundreds of blocks for a hash that is no transaction's.
+        if !matches!(sent, Ok(Some(_)))
+            && let Some(tx) = chain.tx(&id.to_hex()).await?
+        {
+            return self.transfers_in(chain, &tx.success()?).await;
+        }
+        sent?.map(|sent| vec![Transfer::Sent(sent)]).ok_or_else(|| {
             Error::NotFound(format!(
                 "this node knows no transaction or message {id}; a return appears under its message ID once its first installment is paid, and never under its hash on the other chain"
             ))
@@ -79,11 +84,11 @@ impl Hyperlane {
 
     async fn transfers_in(&self, chain: &Chain, tx: &Included) -> Result<Vec<Transfer>> {
         let mut found: Vec<Transfer> = self.sent_in(tx).into_iter().map(Transfer::Sent).collect();
-        for event in self.events::<RouteReturned>(tx) {
-            if let Some(id) = bytes(event, ID) {
-                found.extend(self.returned(chain, id).await?);
-            }
-        }
+        let ids: Vec<_> =
+            self.events::<RouteReturned>(tx).into_iter().filter_map(|it| bytes(it, ID)).collect();
+        found.extend(
+            together(ids.into_iter().map(|id| self.returned(chain, id))).await?.into_iter().flatten(),
+        );
         if found.is_empty() {
             return Err(Error::NotFound(format!("transaction {} has no Hyperlane transfer", tx.txhash)));
         }

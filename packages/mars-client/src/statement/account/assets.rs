@@ -4,12 +4,10 @@ use std::collections::BTreeMap;
 
 use cosmwasm_std::{Int512, Uint256};
 use cw20::{BalanceResponse, Cw20Coin, Cw20QueryMsg};
-use futures_util::{StreamExt, TryStreamExt, stream};
 use mars_types::AssetUnchecked;
 
 use super::super::Payment;
-use crate::chain::Chain;
-use crate::chain::history::PARALLEL_REQUESTS;
+use crate::chain::{Chain, together};
 use crate::coins::Coins;
 use crate::network::{Asset, Network};
 use crate::protocol::listed_assets::{self, is_lp_token};
@@ -86,16 +84,6 @@ impl<'a> Assets<'a> {
     }
 
     async fn balances(&self, chain: &Chain, account: &str) -> Result<Balances> {
-        let mut balances = Balances::new();
-        for coin in chain.balances(account).await? {
-            let amount: Uint256 = coin
-                .amount
-                .parse()
-                .map_err(|e| chain.protocol(format!("the balance of {}: {e}", coin.denom)))?;
-            if let Some(id) = self.covered(&AssetUnchecked::Native(coin.denom)) {
-                add(&mut balances, &id, amount.into());
-            }
-        }
         let query = Cw20QueryMsg::Balance { address: account.into() };
         let balance_of = async |token: &str| match chain.smart::<BalanceResponse>(token, &query).await {
             Ok(response) => Ok((AssetUnchecked::cw20(token), response.balance.into())),
@@ -105,8 +93,19 @@ impl<'a> Assets<'a> {
             }
             Err(error) => Err(error),
         };
-        let mut tokens = stream::iter(self.tokens()).map(balance_of).buffered(PARALLEL_REQUESTS);
-        while let Some((id, amount)) = tokens.try_next().await? {
+        let (coins, tokens) =
+            tokio::try_join!(chain.balances(account), together(self.tokens().map(balance_of)))?;
+        let mut balances = Balances::new();
+        for coin in coins {
+            let amount: Uint256 = coin
+                .amount
+                .parse()
+                .map_err(|e| chain.protocol(format!("the balance of {}: {e}", coin.denom)))?;
+            if let Some(id) = self.covered(&AssetUnchecked::Native(coin.denom)) {
+                add(&mut balances, &id, amount.into());
+            }
+        }
+        for (id, amount) in tokens {
             add(&mut balances, &id, amount);
         }
         Ok(balances)
@@ -114,13 +113,12 @@ impl<'a> Assets<'a> {
 
     /// What tokens gave the account when they were instantiated, by their address. No event names its recipients.
     pub async fn initial_balances(&self, chain: &Chain, account: &str) -> Result<BTreeMap<String, Payment>> {
+        let tokens: Vec<&str> =
+            self.tokens().filter(|it| !self.is_lp_token(&AssetUnchecked::cw20(*it))).collect();
+        let messages = together(tokens.iter().map(|token| chain.instantiation(token))).await?;
         let mut found = BTreeMap::new();
-        for token in self.tokens() {
+        for (token, message) in tokens.into_iter().zip(messages) {
             let id = AssetUnchecked::cw20(token);
-            if self.is_lp_token(&id) {
-                continue;
-            }
-            let message = chain.instantiation(token).await?;
             let lists = ["distribution", "initial_balances"].into_iter().filter_map(|name| message.get(name));
             let entries = lists.filter_map(|list| serde_json::from_value::<Vec<Cw20Coin>>(list.clone()).ok());
             if let Some(entry) = entries.flatten().find(|entry| entry.address == account) {

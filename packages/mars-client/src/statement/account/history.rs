@@ -13,9 +13,9 @@ use super::super::Payment;
 use super::assets::{Assets, Balances, add};
 use super::labels::{self, Labels};
 use super::{Incomplete, Progress};
-use crate::chain::history::PARALLEL_REQUESTS;
+use crate::chain::history::BLOCKS_AT_ONCE;
 use crate::chain::search::Scan;
-use crate::chain::{Chain, Event, Included};
+use crate::chain::{Chain, Event, Included, together};
 use crate::coins::Coins;
 use crate::network::Network;
 use crate::{Error, Result};
@@ -104,41 +104,41 @@ impl<'a> History<'a> {
         heights: RangeInclusive<u64>,
         progress: &dyn Fn(Progress),
     ) -> Result<()> {
-        chain.wait_for_index(*heights.end()).await.map_err(|error| match error {
+        let (indexed, initial_balances) = tokio::join!(
+            chain.wait_for_index(*heights.end()),
+            self.assets.initial_balances(chain, self.account)
+        );
+        indexed.map_err(|error| match error {
             Error::Protocol { reason, .. } | Error::NotFound(reason) => Incomplete::NoIndex { reason }.into(),
             other => other,
         })?;
-        self.initial_balances = self.assets.initial_balances(chain, self.account).await?;
+        self.initial_balances = initial_balances?;
         let owners = OWNERS.iter().map(|key| format!("{key}='{}'", self.account));
         let created =
             self.initial_balances.keys().map(|token| format!("instantiate._contract_address='{token}'"));
         let conditions: Vec<String> = owners.chain(created).collect();
         let scans = || conditions.iter().map(|it| Scan::new(chain, it, heights.clone())).collect::<Vec<_>>();
 
-        let mut tx_scans = scans();
-        let mut seen = HashSet::new();
-        // The search that is furthest behind goes next, so that the progress is even.
-        while let Some(scan) = tx_scans.iter_mut().min_by_key(|scan| *scan.left.start()) {
-            progress(Progress { percent: share(&heights, &scan.left, 80), rows: self.changes.len() });
-            let Some(txs) = scan.next_txs().await? else { break };
-            for tx in txs.iter().filter(|tx| seen.insert((tx.height, tx.index))) {
-                self.add_tx(tx);
+        let (mut tx_scans, mut block_scans) = (scans(), scans());
+        let (mut seen_txs, mut seen_blocks) = (HashSet::new(), HashSet::new());
+        loop {
+            let unread = tx_scans.iter().chain(&block_scans).filter_map(|scan| scan.left.clone().next());
+            let Some(next) = unread.min() else { return Ok(()) };
+            progress(Progress { percent: share(&heights, next, 90), rows: self.changes.len() });
+            let (txs, blocks) = tokio::try_join!(
+                together(tx_scans.iter_mut().map(Scan::next_txs)),
+                together(block_scans.iter_mut().map(Scan::next_blocks))
+            )?;
+            for tx in txs.into_iter().flatten().filter(|tx| seen_txs.insert((tx.height, tx.index))) {
+                self.add_tx(&tx);
             }
-        }
-
-        let mut block_scans = scans();
-        let mut seen = HashSet::new();
-        while let Some(scan) = block_scans.iter_mut().min_by_key(|scan| *scan.left.start()) {
-            progress(Progress { percent: 80 + share(&heights, &scan.left, 10), rows: self.changes.len() });
-            let Some(found) = scan.next_blocks().await? else { break };
             let events_of = async |height| Ok::<_, Error>((height, chain.block_events(height).await?));
-            let new = found.into_iter().filter(|height| seen.insert(*height));
-            let mut blocks = stream::iter(new).map(events_of).buffered(PARALLEL_REQUESTS);
+            let new = blocks.into_iter().flatten().filter(|height| seen_blocks.insert(*height));
+            let mut blocks = stream::iter(new).map(events_of).buffered(BLOCKS_AT_ONCE);
             while let Some((height, events)) = blocks.try_next().await? {
                 self.add_block(height, &events);
             }
         }
-        Ok(())
     }
 
     pub fn add_genesis(&mut self, payments: &[Payment]) {
@@ -237,8 +237,8 @@ impl<'a> History<'a> {
     }
 }
 
-/// How much of `whole` the blocks before `left` make.
-fn share(all: &RangeInclusive<u64>, left: &RangeInclusive<u64>, whole: u64) -> u64 {
+/// How much of `whole` the blocks before `next` make.
+fn share(all: &RangeInclusive<u64>, next: u64, whole: u64) -> u64 {
     let count = (all.end() + 1).saturating_sub(*all.start());
-    (left.start().saturating_sub(*all.start()).saturating_mul(whole)).checked_div(count).unwrap_or(whole)
+    next.saturating_sub(*all.start()).saturating_mul(whole).checked_div(count).unwrap_or(whole)
 }

@@ -124,22 +124,26 @@ impl Statement {
     /// `NotFound` with the text of an [`Incomplete`], if the node cannot give the whole statement.
     pub async fn read(mars: &Mars, request: &Request, progress: &dyn Fn(Progress)) -> Result<Self> {
         let (account, zone) = (request.account.as_str(), &request.time_zone);
-        let latest = mars.pinned().await?;
-        let (oldest, newest) =
-            (mars.chain().oldest_block().await?, latest.chain().pinned_height().unwrap_or(1));
-        let blocks = blocks_of(mars.chain(), request, oldest..newest + 1).await?;
+        let (latest, oldest) = tokio::try_join!(mars.pinned(), mars.chain().oldest_block())?;
+        let newest = latest.chain().pinned_height().unwrap_or(1);
+        let (blocks, assets) = tokio::try_join!(
+            blocks_of(mars.chain(), request, oldest..newest + 1),
+            Assets::query(&latest, &request.assets)
+        )?;
         let last = blocks.end - 1;
 
         // A node prunes its old states while the history is being read, so these come first.
-        let assets = Assets::query(&latest, &request.assets).await?;
-        let opening = match blocks.start > oldest {
-            true => assets.balances_at(mars.chain(), account, blocks.start - 1).await?,
-            false => None,
+        let opening = async {
+            match blocks.start > oldest {
+                true => assets.balances_at(mars.chain(), account, blocks.start - 1).await,
+                false => Ok(None),
+            }
         };
+        let (opening, closing) = tokio::try_join!(opening, assets.balances_at(mars.chain(), account, last))?;
         if opening.is_none() && oldest > 1 {
             return Err(Incomplete::Pruned { oldest }.into());
         }
-        let (end, expected) = match assets.balances_at(mars.chain(), account, last).await? {
+        let (end, expected) = match closing {
             Some(closing) => (last, closing),
             None => {
                 let balances = assets.balances_at(mars.chain(), account, newest).await?;
@@ -178,7 +182,7 @@ impl Statement {
             let share = u64::try_from(known * 10 / heights.len().max(1)).unwrap_or(0);
             progress(Progress { percent: 90 + share, rows: changes.len() });
         };
-        let times = mars.chain().block_times(&heights, &report).await?;
+        let times = mars.chain().block_times(&heights, report).await?;
         let time_of = |height: u64| timestamp(times.get(&height).copied().unwrap_or_default());
         let day_of = |height: u64| time_of(height).map(|time| zone.rules.to_datetime(time).date());
         let Period { from, to } = match request.period {
@@ -255,8 +259,11 @@ impl Balance {
 async fn blocks_of(chain: &Chain, request: &Request, kept: Range<u64>) -> Result<Range<u64>> {
     let Some(period) = request.period else { return Ok(kept) };
     let seconds = period.seconds(&request.time_zone);
-    let start = chain.first_block_from(seconds.start, kept.clone()).await?;
-    Ok(start..chain.first_block_from(seconds.end, start..kept.end).await?)
+    let (start, end) = tokio::try_join!(
+        chain.first_block_from(seconds.start, kept.clone()),
+        chain.first_block_from(seconds.end, kept)
+    )?;
+    Ok(start..end.max(start))
 }
 
 /// The first asset whose rows do not lead to its balance after block `height`.
