@@ -37,7 +37,7 @@ impl Observation {
         seen.balance_sheet(replica).await?;
         let loans = loans(replica).await.unwrap_or_else(|failure| Reading::refused(&failure.text()));
         seen.readings.push(("loans to liquidate".into(), loans));
-        let declared = decimals::declared(&replica.mars).await;
+        let declared = decimals::declared(&replica.mars).await?;
         for declared in declared.iter().filter(|it| replica.mars.file_asset(&it.asset).is_none()) {
             // A token reports its own decimals.
             if let AssetUnchecked::Native(denom) = &declared.asset {

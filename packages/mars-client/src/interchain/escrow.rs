@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use cosmwasm_std::Uint256;
-use mars_types::{Asset, fixed_income, treasury};
+use mars_types::{Asset, treasury};
 
 pub use self::figures::Figures;
 pub use self::freeze::{Freeze, Probe, probe};
@@ -136,14 +136,17 @@ impl Verdict {
 
 /// The vouchers that the protocol accepts or still holds, as backing or as collateral.
 pub async fn vouchers(mars: &Mars) -> Result<Vec<network::Asset>> {
-    let treasury::AssetsResponse { assets } = mars.treasury().assets().await?;
+    let (treasury, loans) = (mars.treasury(), mars.loans());
+    let collateral = async {
+        match mars.has(crate::network::names::FIXED_INCOME) {
+            true => Ok(loans.collateral().await?.collateral),
+            false => Ok(vec![]),
+        }
+    };
+    let (treasury::AssetsResponse { assets }, collateral) = tokio::try_join!(treasury.assets(), collateral)?;
     let backing = assets.into_iter().filter(|entry| entry.listed || !entry.held.is_zero());
-    let mut used: Vec<Asset> = backing.map(|entry| entry.asset).collect();
-    if mars.has(crate::network::names::FIXED_INCOME) {
-        let fixed_income::CollateralResponse { collateral } = mars.loans().collateral().await?;
-        let pledged = collateral.into_iter().filter(|entry| entry.open || !entry.locked.is_zero());
-        used.extend(pledged.map(|entry| entry.asset));
-    }
+    let pledged = collateral.into_iter().filter(|entry| entry.open || !entry.locked.is_zero());
+    let used = backing.map(|entry| entry.asset).chain(pledged.map(|entry| entry.asset));
     let mut vouchers: Vec<network::Asset> = vec![];
     for asset in used {
         if let Asset::Native(denom) = asset

@@ -368,10 +368,11 @@ impl Chain {
     /// The id of the chain that a channel leads to, and the channel's end there. None unless it runs CometBFT.
     pub(crate) async fn ibc_other_end(&self, hop: &Hop) -> Result<Option<(String, Hop)>> {
         let missing = |what: &str| self.protocol(format!("{} has no valid {what}", hop.channel_id));
-        let ChannelResponse { channel } = self.query("/ibc.core.channel.v1.Query/Channel", hop).await?;
+        let (ChannelResponse { channel }, ChannelClientResponse { identified_client_state: client }) = tokio::try_join!(
+            self.query("/ibc.core.channel.v1.Query/Channel", hop),
+            self.query("/ibc.core.channel.v1.Query/ChannelClientState", hop)
+        )?;
         let end = channel.and_then(|channel| channel.counterparty).ok_or_else(|| missing("counterparty"))?;
-        let ChannelClientResponse { identified_client_state: client } =
-            self.query("/ibc.core.channel.v1.Query/ChannelClientState", hop).await?;
         let state = client.and_then(|client| client.client_state).ok_or_else(|| missing("client"))?;
         if state.type_url != COMETBFT_CLIENT {
             return Ok(None);

@@ -10,7 +10,7 @@ use mars_types::{Contract, Invariant, InvariantsResponse};
 use serde_json::{Value, json};
 
 pub use self::gap::Gap;
-use crate::chain::Chain;
+use crate::chain::{Chain, together};
 use crate::protocol::list::PAGE;
 use crate::protocol::pools;
 use crate::{Error, Mars, Result};
@@ -79,21 +79,21 @@ async fn up_to(mars: &Mars, name: &str, max: usize) -> Result<Audit> {
     };
     // Pages of different blocks would not add up.
     let mars = &mars.pinned().await?;
-    let keys = records.keys(mars.chain(), address, max.saturating_add(1)).await?;
-    let is_complete = keys.len() <= max;
-    let page = async |start_after: Option<&Value>, limit: usize| {
+    let page = |start_after: Option<&Value>, limit: usize| {
         let query = json!({"invariants": {"start_after": start_after, "limit": limit}});
-        mars.chain().smart::<InvariantsResponse>(address, &query).await
+        async move { mars.chain().smart::<InvariantsResponse>(address, &query).await }
     };
-    let first = page(None, RECORDS).await?;
+    let (keys, first) =
+        tokio::try_join!(records.keys(mars.chain(), address, max.saturating_add(1)), page(None, RECORDS))?;
+    let is_complete = keys.len() <= max;
     if keys.len() < RECORDS {
         return Ok(whole(first));
     }
-    let mut pages = vec![first];
-    for last in keys.chunks_exact(RECORDS).filter_map(<[Value]>::last).take(max / RECORDS - 1) {
-        pages.push(page(Some(last), RECORDS).await?);
-    }
-    let all = add_up(page(None, 0).await?, pages, is_complete)
+    let starts = keys.chunks_exact(RECORDS).filter_map(<[Value]>::last).take(max / RECORDS - 1);
+    let later = together(starts.map(|last| page(Some(last), RECORDS)));
+    let (empty, mut pages) = tokio::try_join!(page(None, 0), later)?;
+    pages.insert(0, first);
+    let all = add_up(empty, pages, is_complete)
         .ok_or_else(|| mars.chain().protocol(format!("the invariant pages of {name} are inconsistent")))?;
     Ok(Audit { invariants: all.invariants, gap: (!is_complete).then_some(Gap::Records(max)) })
 }

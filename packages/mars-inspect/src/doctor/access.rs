@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use cw_ownable::Ownership;
+use futures_util::future::join_all;
 use mars_client::chain::Chain;
 use mars_client::network::names::{BRIDGE, DAO};
 use mars_client::proto::cosmos::crypto::multisig::LegacyAminoPubKey;
@@ -34,29 +35,55 @@ impl<'a> Findings<'a> {
     }
 }
 
+pub struct Dao<'a> {
+    contract: &'a Deployed<'a>,
+    config: Result<governance::ConfigResponse, Error>,
+}
+
+impl<'a> Dao<'a> {
+    /// None if it is not deployed.
+    pub async fn query(mars: &Mars, deployed: &'a [Deployed<'a>]) -> Option<Self> {
+        let contract = deployed.iter().find(|contract| contract.name == DAO)?;
+        let config = mars.chain().smart(&contract.listed.address, &governance::QueryMsg::Config {}).await;
+        Some(Self { contract, config })
+    }
+
+    pub fn has_test_pace(&self) -> bool {
+        self.config.as_ref().is_ok_and(|config| config.pace == Pace::Test)
+    }
+}
+
 impl Checkup {
-    pub(super) async fn access(&mut self, mars: &Mars, deployed: &[Deployed<'_>], now: u64) {
-        let Some(dao) = deployed.iter().find(|contract| contract.name == DAO) else {
-            return;
-        };
-        let address = &dao.listed.address;
+    pub(super) async fn access(
+        &mut self,
+        mars: &Mars,
+        deployed: &[Deployed<'_>],
+        dao: Option<&Dao<'_>>,
+        now: u64,
+    ) {
+        let Some(dao) = dao else { return };
+        let address = &dao.contract.listed.address;
         self.admins(deployed, address);
-        self.owners(mars, deployed, address).await;
-        match mars
-            .chain()
-            .smart::<governance::ConfigResponse>(address, &governance::QueryMsg::Config {})
-            .await
-        {
+        let mut parts = self.parts();
+        let [owners, voting, guardians] = &mut parts;
+        tokio::join!(
+            owners.owners(mars, deployed, address),
+            voting.voting(mars, dao),
+            guardians.guardians(mars, deployed, dao.contract, now),
+        );
+        self.append(parts);
+    }
+
+    async fn voting(&mut self, mars: &Mars, dao: &Dao<'_>) {
+        match &dao.config {
             Ok(config) => {
-                self.has_test_pace = config.pace == Pace::Test;
                 self.record_unless_for_tests(mars.network(), "pace", pace(config.pace, &config.params));
-                if !self.has_test_pace {
-                    self.quorums(mars.chain(), address, &config.params).await;
+                if !dao.has_test_pace() {
+                    self.quorums(mars.chain(), &dao.contract.listed.address, &config.params).await;
                 }
             }
             Err(error) => self.record("pace", Err(error.to_string())),
         }
-        self.guardians(mars, deployed, dao, now).await;
     }
 
     /// The warning has no figures, or the rehearsal of any change of a quorum would report it as new.
@@ -88,17 +115,14 @@ impl Checkup {
     async fn owners(&mut self, mars: &Mars, deployed: &[Deployed<'_>], dao: &str) {
         let mut problems = Findings::default();
         let mut fine = "the MarsDAO".to_string();
-        for Deployed { name, listed, .. } in deployed {
-            // Those without a role have no owner.
-            if Contract::from_key(name).and_then(|contract| contract.info().role).is_none() {
-                continue;
-            }
-            match mars
-                .chain()
-                .smart(&listed.address, &json!({"ownership": {}}))
-                .await
-                .map(|found| stranger(&found, dao))
-            {
+        // Those without a role have no owner.
+        let has_role =
+            |it: &&Deployed<'_>| Contract::from_key(it.name).is_some_and(|it| it.info().role.is_some());
+        let (owned, query) = (Vec::from_iter(deployed.iter().filter(has_role)), json!({"ownership": {}}));
+        let ownerships =
+            join_all(owned.iter().map(|it| mars.chain().smart(&it.listed.address, &query))).await;
+        for (Deployed { name, .. }, ownership) in owned.into_iter().zip(ownerships) {
+            match ownership.map(|found| stranger(&found, dao)) {
                 Ok(None) => {}
                 // There its owner lists channels as soon as a relayer has opened them.
                 Ok(Some(_)) if *name == BRIDGE && is_for_tests(mars.network()) => {
@@ -116,11 +140,14 @@ impl Checkup {
         // The latest sunset of each guardian.
         let mut sunsets: BTreeMap<String, u64> = BTreeMap::new();
         let mut acting = vec![];
-        for Deployed { name, listed, .. } in deployed {
-            if guardian::contracts().all(|guarded| guarded != *name) {
-                continue;
-            }
-            match guardian::query(mars.chain(), &listed.address).await {
+        let guarded =
+            Vec::from_iter(deployed.iter().filter(|it| guardian::contracts().any(|name| name == it.name)));
+        let (guardians, room) = tokio::join!(
+            join_all(guarded.iter().map(|it| guardian::query(mars.chain(), &it.listed.address))),
+            older::max_messages(mars.chain(), &dao.listed.address),
+        );
+        for (Deployed { name, .. }, guardian) in guarded.into_iter().zip(guardians) {
+            match guardian {
                 Ok(Some(guardian)) => {
                     acting.extend((now < guardian.sunset).then(|| (*name, guardian.address.clone())));
                     let latest = sunsets.entry(guardian.address).or_default();
@@ -144,13 +171,8 @@ impl Checkup {
         }
         let found = if problems.is_empty() { Ok(fine.join("; ")) } else { Err(problems.join("; ")) };
         self.record_unless_for_tests(mars.network(), "guardians", found);
-        let room =
-            older::max_messages(mars.chain(), &dao.listed.address).await.map_err(|error| error.to_string());
-        self.record_unless_for_practice(
-            mars.network(),
-            "one guardian",
-            room.and_then(|room| split(&acting, room)),
-        );
+        let found = room.map_err(|error| error.to_string()).and_then(|room| split(&acting, room));
+        self.record_unless_for_practice(mars.network(), "one guardian", found);
     }
 }
 

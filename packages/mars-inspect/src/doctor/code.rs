@@ -1,5 +1,6 @@
 //! Checks that the contracts exist and run the code that the network file lists, in a version that marsd supports.
 
+use futures_util::future::join_all;
 use mars_client::chain::Chain;
 use mars_client::network::Contract;
 use mars_client::proto::cosmos::base::query::v1beta1::PageRequest;
@@ -19,9 +20,9 @@ pub struct Deployed<'a> {
 
 impl Checkup {
     pub(super) async fn contracts<'a>(&mut self, mars: &'a Mars) -> Vec<Deployed<'a>> {
-        let mut deployed = vec![];
-        for name in contracts(mars.network()) {
-            let found = Deployed::find(mars, name).await;
+        let (names, mut deployed) = (contracts(mars.network()), vec![]);
+        let found = join_all(names.iter().map(|name| Deployed::find(mars, name))).await;
+        for (name, found) in names.into_iter().zip(found) {
             self.record(
                 format!("contract {name}"),
                 found.as_ref().map_err(String::clone).and_then(Deployed::code_id),
@@ -50,8 +51,9 @@ impl Checkup {
             return;
         }
         let (mut problems, mut unknown) = (vec![], vec![]);
-        for Deployed { name, listed, info } in deployed {
-            match checksum(chain, info.code_id).await {
+        let checksums = join_all(deployed.iter().map(|it| checksum(chain, it.info.code_id))).await;
+        for (Deployed { name, listed, .. }, checksum) in deployed.iter().zip(checksums) {
+            match checksum {
                 Err(error) => problems.push(format!("{name}: {error}")),
                 Ok(found) if !found.eq_ignore_ascii_case(&listed.checksum) => {
                     problems.push(format!("{name} has {found}, the network file says {}", listed.checksum));

@@ -23,11 +23,13 @@ impl Checkup {
 
 /// Simulates a fully subscribed launch at today's limits.
 async fn judge(mars: &Mars) -> Result<Result<String, String>, Error> {
-    let EventResponse { status, .. } = mars.genesis().event().await?;
+    let genesis = mars.genesis();
+    let (event, config) = tokio::join!(genesis.event(), genesis.config());
+    let EventResponse { status, .. } = event?;
     if status != Status::Open {
         return Ok(Ok(status.to_string()));
     }
-    let ConfigResponse { terms, .. } = mars.genesis().config().await?;
+    let ConfigResponse { terms, .. } = config?;
     let full = LaunchTerms { mode: terms.mode, deposits: Uint128::MAX, cap: terms.cap, bonus: terms.bonus };
     let receipt = match mars.treasury().simulate_launch(terms.asset.into(), full).await?.result() {
         Ok(receipt) => receipt,

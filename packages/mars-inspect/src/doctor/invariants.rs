@@ -1,5 +1,6 @@
 //! Checks that the accounts of each contract add up, and says what is too long to check.
 
+use futures_util::future::join_all;
 use mars_client::Mars;
 use mars_client::protocol::invariants::{self, Audit, Gap};
 use mars_format::figures::{count, length};
@@ -9,9 +10,10 @@ use super::{Checkup, contracts};
 
 impl Checkup {
     pub(super) async fn invariants(&mut self, mars: &Mars) {
-        for contract in contracts(mars.network()) {
+        let contracts = contracts(mars.network());
+        let audits = join_all(contracts.iter().map(|contract| invariants::audit(mars, contract))).await;
+        for (contract, audit) in contracts.into_iter().zip(audits) {
             let name = format!("invariants of {contract}");
-            let audit = invariants::audit(mars, contract).await;
             if let Ok(Audit { gap: Some(gap @ Gap::TreasuryOutOfGas), .. }) = &audit {
                 self.warn(&name, format!("not checked in the treasury: {gap}"));
             }

@@ -1,4 +1,7 @@
 //! Checks the node, the network file and the protocol.
+//!
+//! The checks run together, so that their queries share requests. Each records its findings in a part of its own, and
+//! the parts are appended in a fixed order.
 
 mod access;
 mod backing;
@@ -9,6 +12,7 @@ mod escrows;
 mod feeders;
 mod genesis;
 mod invariants;
+mod node;
 mod positions;
 mod probe;
 mod reserve_limits;
@@ -16,37 +20,24 @@ mod routes;
 mod wiring;
 
 use std::collections::BTreeMap;
-use std::fmt;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use mars_client::chain::{Chain, Status};
-use mars_client::network::{Api, Network};
+use futures_util::future::join_all;
+use mars_client::network::Network;
 use mars_client::proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
 use mars_client::protocol::pauses::{Switch, switches};
 use mars_client::protocol::queue::Waiting;
-use mars_client::{Error, Mars};
+use mars_client::{Error, Kind, Mars};
 use mars_deploy::deployment::is_for_tests;
-use mars_format::figures::{count, length, span};
+use mars_format::figures::{count, length};
 use mars_format::pauses::{paused_until, stopped_by};
 use mars_format::refusal::Readable;
 use mars_types::Contract;
 use mars_types::oracle::PricesResponse;
 
+use self::access::Dao;
 use self::code::Deployed;
-use self::probe::{connect, cors, http, is_tls, not_probed};
+use self::probe::cors;
 use crate::oracle::reports::{price_age, sources, why_no_price};
-
-/// The clients read the blocks of versions that start like these.
-const SUPPORTED_COMETBFT: [&str; 2] = ["0.38.", "1."];
-
-/// With a larger difference between the clocks, deadlines are meaningless.
-const MAX_CLOCK_DRIFT: u64 = 30;
-
-/// How long to wait for a new block.
-const NEXT_BLOCK_TIMEOUT: Duration = Duration::from_secs(15);
-
-/// How long to wait before asking whether the chain only produces blocks for transactions.
-const IDLE_CHECK_AFTER: Duration = Duration::from_secs(1);
 
 /// Begins the text of a check without a verdict. That is no problem, but the table does not call it ok.
 pub const NOT_CHECKED: &str = "not checked";
@@ -63,6 +54,16 @@ fn contracts(network: &Network) -> Vec<&str> {
         }
     }
     names
+}
+
+/// None if the contract is missing or broken, which other checks report. They need not notice a failure of the node.
+fn unless_broken<T>(response: Result<T, Error>) -> Result<Option<T>, Error> {
+    match response {
+        Err(error) if error.kind() == Kind::Unreachable && !error.is_unexpected_contract_response() => {
+            Err(error)
+        }
+        response => Ok(response.ok()),
+    }
 }
 
 /// The findings of each check that has a problem or a warning.
@@ -105,24 +106,27 @@ pub async fn check(mars: &Mars) -> Result<Findings, Error> {
             (status, text)
         }),
     );
-    if let Some(status) = &status {
-        checkup.node(mars, status).await;
-    }
-    checkup.record("CORS of RPC", cors(mars.chain().node(), "/status").await);
-    if let Some(network) = network {
-        checkup.servers(network).await;
-        if let Some(status) = &status {
-            checkup.fees(mars).await;
-            let deployed = checkup.contracts(mars).await;
-            checkup.versions(mars.chain(), &deployed).await;
-            checkup.checksums(mars.chain(), &deployed).await;
-            checkup.protocol(mars, &deployed, status.block_time).await;
-            checkup.escrows(mars).await;
-            for (name, found) in chain_security::check(mars).await {
-                checkup.record(name, found);
+    let mut parts = checkup.parts();
+    let [node, rpc, servers, chain] = &mut parts;
+    tokio::join!(
+        async {
+            if let Some(status) = &status {
+                node.node(mars, status).await;
             }
-        }
-    }
+        },
+        async { rpc.record("CORS of RPC", cors(mars.chain().node(), "/status").await) },
+        async {
+            if let Some(network) = network {
+                servers.servers(network).await;
+            }
+        },
+        async {
+            if let (Some(_), Some(status)) = (network, &status) {
+                Box::pin(chain.chain(mars, status.block_time)).await;
+            }
+        },
+    );
+    checkup.append(parts);
     Ok(Findings { checks: checkup.checks, warnings: checkup.warnings })
 }
 
@@ -131,26 +135,83 @@ pub async fn check(mars: &Mars) -> Result<Findings, Error> {
 pub async fn concerns(mars: &Mars, now: u64) -> Result<Concerns, Error> {
     let mut checkup = Checkup::default();
     let deployed = Checkup::default().contracts(mars).await;
-    checkup.protocol(mars, &deployed, now).await;
+    Box::pin(checkup.protocol(mars, &deployed, now)).await;
     Ok(checkup.concerns)
 }
 
 impl Checkup {
+    /// The checks that need both the network file and the node.
+    async fn chain(&mut self, mars: &Mars, now: u64) {
+        let mut parts = self.parts();
+        let [fees, contracts, versions, checksums, protocol, escrows, security] = &mut parts;
+        // Symbols are looked up in synchronous code, which would hold up all checks while it queried them.
+        let (deployed, ..) = tokio::join!(contracts.contracts(mars), fees.fees(mars), mars.load_assets());
+        tokio::join!(
+            versions.versions(mars.chain(), &deployed),
+            checksums.checksums(mars.chain(), &deployed),
+            Box::pin(protocol.protocol(mars, &deployed, now)),
+            Box::pin(escrows.escrows(mars)),
+            async {
+                for (name, found) in Box::pin(chain_security::check(mars)).await {
+                    security.record(name, found);
+                }
+            },
+        );
+        self.append(parts);
+    }
+
     /// Every check that is added here also judges proposals, in `marsd query gov rehearse`.
     async fn protocol(&mut self, mars: &Mars, deployed: &[Deployed<'_>], now: u64) {
-        self.access(mars, deployed, now).await;
-        self.wiring(mars, deployed).await;
-        let sole_coin = self.backing(mars).await;
-        self.feeders(mars, sole_coin.as_ref()).await;
-        self.decimals(mars).await;
-        self.genesis(mars).await;
-        self.positions(mars).await;
-        self.reserve_limits(mars).await;
-        self.routes(mars).await;
-        self.prices(mars).await;
-        self.pauses(mars).await;
-        self.queue(mars, now).await;
-        self.invariants(mars).await;
+        let dao = Dao::query(mars, deployed).await;
+        self.has_test_pace = dao.as_ref().is_some_and(Dao::has_test_pace);
+        let mut parts = self.parts();
+        let [
+            access,
+            wiring,
+            backing,
+            decimals,
+            genesis,
+            positions,
+            limits,
+            routes,
+            prices,
+            pauses,
+            queue,
+            invariants,
+        ] = &mut parts;
+        tokio::join!(
+            access.access(mars, deployed, dao.as_ref(), now),
+            wiring.wiring(mars, deployed),
+            async {
+                let sole_coin = backing.backing(mars).await;
+                backing.feeders(mars, sole_coin.as_ref()).await;
+            },
+            decimals.decimals(mars),
+            genesis.genesis(mars),
+            positions.positions(mars),
+            limits.reserve_limits(mars),
+            routes.routes(mars),
+            prices.prices(mars),
+            pauses.pauses(mars),
+            queue.queue(mars, now),
+            invariants.invariants(mars),
+        );
+        self.append(parts);
+    }
+
+    /// Empty checkups, for checks that run together.
+    fn parts<const N: usize>(&self) -> [Self; N] {
+        std::array::from_fn(|_| Self { has_test_pace: self.has_test_pace, ..Self::default() })
+    }
+
+    fn append(&mut self, parts: impl IntoIterator<Item = Self>) {
+        for Self { checks, warnings, concerns, .. } in parts {
+            self.checks.extend(checks);
+            self.warnings.extend(warnings);
+            for (name, found) in concerns {
+                self.concerns.entry(name).or_default().extend(found);
+            }
+        }
     }
 
     fn record(&mut self, name: impl Into<String>, found: Result<String, String>) {
@@ -215,77 +276,6 @@ impl Checkup {
         }
     }
 
-    async fn node(&mut self, mars: &Mars, status: &Status) {
-        self.record(
-            "chain id",
-            match mars.chain_id() {
-                Some(expected) if expected != status.chain_id => {
-                    Err(format!("the node runs {}, not {expected}", status.chain_id))
-                }
-                _ => Ok(status.chain_id.clone()),
-            },
-        );
-        self.record(
-            "CometBFT",
-            if SUPPORTED_COMETBFT
-                .iter()
-                .any(|start| status.version.trim_start_matches('v').starts_with(start))
-            {
-                Ok(status.version.clone())
-            } else {
-                Err(format!(
-                    "version {} is not supported by clients, expected {}x",
-                    status.version,
-                    SUPPORTED_COMETBFT.join("x or ")
-                ))
-            },
-        );
-        self.record(
-            "in sync",
-            if status.catching_up {
-                Err(format!("the node is still syncing, at height {}", status.height))
-            } else {
-                Ok(format!("height {}", status.height))
-            },
-        );
-        let next = next_block(mars.chain(), status.height).await;
-        // If blocks are produced for transactions only, the latest one can be old.
-        let clock = match &next {
-            Ok(Next::WaitsForTxs) => {
-                Ok(format!("{NOT_CHECKED}: the chain only produces blocks for transactions"))
-            }
-            _ => drift(status.block_time),
-        };
-        self.record("new blocks", next.map(|next| next.to_string()));
-        self.record("clock", clock);
-    }
-
-    /// Checks REST and gRPC, and whether web pages can use them.
-    async fn servers(&mut self, network: &Network) {
-        let address = |apis: &[Api]| apis.first().map(|api| api.address.clone());
-        match address(&network.apis.rest) {
-            Some(rest) => {
-                let path = "/cosmos/base/tendermint/v1beta1/node_info";
-                self.record(
-                    "REST",
-                    match is_tls(&rest) {
-                        true => Ok(not_probed(&rest)),
-                        false => http(&rest, path).await.and_then(|answer| answer.ok(&rest)),
-                    },
-                );
-                self.record("CORS of REST", cors(&rest, path).await);
-            }
-            None => self.record("REST", Err("the network file has no apis.rest".into())),
-        }
-        match address(&network.apis.grpc) {
-            Some(grpc) if is_tls(&grpc) => self.record("gRPC", Ok(not_probed(&grpc))),
-            Some(grpc) => {
-                self.record("gRPC", connect(&grpc).await.map(|_| format!("{grpc} accepts connections")))
-            }
-            None => self.record("gRPC", Err("the network file has no apis.grpc".into())),
-        }
-    }
-
     async fn fees(&mut self, mars: &Mars) {
         let Some(token) = mars.network().fees.fee_tokens.first() else {
             self.record("fee coin", Err("the network file has no fees.fee_tokens".into()));
@@ -312,16 +302,20 @@ impl Checkup {
         match tokio::try_join!(prices(mars), sources(mars)) {
             Err(failure) => self.record("prices", Err(failure.text())),
             Ok((answer, sources)) => {
-                for entry in answer.prices {
+                let sources = &sources;
+                let found = answer.prices.into_iter().map(|entry| async move {
                     let found = match (entry.price, entry.refusal) {
                         // JSON has the same text, so the price has no thousands separators.
                         (Some(price), _) => {
-                            Ok(format!("{} USD, {}", price.median, price_age(&sources, &entry.asset, &price)))
+                            Ok(format!("{} USD, {}", price.median, price_age(sources, &entry.asset, &price)))
                         }
                         (None, Some(refusal)) => Err(why_no_price(mars, &entry.asset, &refusal).await),
                         (None, None) => Err("no answer".into()),
                     };
-                    self.record(format!("price of {}", mars.symbol(&entry.asset)), found);
+                    (entry.asset, found)
+                });
+                for (asset, found) in join_all(found).await {
+                    self.record(format!("price of {}", mars.symbol(&asset)), found);
                 }
             }
         }
@@ -362,56 +356,6 @@ impl Checkup {
         };
         self.record("redemption queue", found);
     }
-}
-
-/// What happened after the latest block.
-enum Next {
-    Block {
-        height: u64,
-        after: Duration,
-    },
-    /// No block, because the chain only produces blocks for transactions or on request.
-    WaitsForTxs,
-}
-
-impl fmt::Display for Next {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Block { height, after } => write!(f, "height {height} after {} ms", after.as_millis()),
-            Self::WaitsForTxs => {
-                f.write_str("none expected: the chain only produces blocks for transactions")
-            }
-        }
-    }
-}
-
-async fn next_block(chain: &Chain, height: u64) -> Result<Next, String> {
-    let begin = tokio::time::Instant::now();
-    while begin.elapsed() < NEXT_BLOCK_TIMEOUT {
-        chain.sleep(Duration::from_millis(200)).await;
-        let now = chain.status().await.map_err(|e| e.to_string())?.height;
-        if now > height {
-            return Ok(Next::Block { height: now, after: begin.elapsed() });
-        }
-        // If the node does not say, assume that it produces blocks at an interval.
-        if begin.elapsed() > IDLE_CHECK_AFTER && chain.waits_for_txs().await.unwrap_or(false) {
-            return Ok(Next::WaitsForTxs);
-        }
-    }
-    Err(format!("none within {} after height {height}", span(NEXT_BLOCK_TIMEOUT.as_secs())))
-}
-
-fn drift(block_time: u64) -> Result<String, String> {
-    let here = SystemTime::now().duration_since(UNIX_EPOCH).map_err(|e| e.to_string())?.as_secs();
-    let drift = here.abs_diff(block_time);
-    if drift > MAX_CLOCK_DRIFT {
-        return Err(format!(
-            "the system clock and the latest block differ by {}, limit {}",
-            span(drift),
-            span(MAX_CLOCK_DRIFT)
-        ));
-    }
-    Ok(format!("{} from the latest block", span(drift)))
 }
 
 async fn prices(mars: &Mars) -> Result<PricesResponse, Error> {

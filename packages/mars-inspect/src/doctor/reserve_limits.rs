@@ -18,11 +18,13 @@ impl Checkup {
     }
 
     async fn check_reserve_limits(&mut self, mars: &Mars) -> Result<(), Error> {
-        let found = match reserve_limits::query(mars).await? {
+        let backing = async { Backing::of(mars).await?.with_reserve(mars).await };
+        let (limits, backing) = tokio::join!(reserve_limits::query(mars), backing);
+        let found = match limits? {
             Some(limits) => {
                 let mut found = reserve_limits::summary(mars, &limits)?;
                 // Weak limits are the DAO's choice, so they do not change the exit code.
-                for risk in Backing::of(mars).await?.with_reserve(mars).await?.reserve_risks() {
+                for risk in backing?.reserve_risks() {
                     self.warn(CHECK, risk.to_string());
                     found += &format!("; weak: {risk}");
                 }

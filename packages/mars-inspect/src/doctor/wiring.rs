@@ -1,5 +1,6 @@
 //! Checks that the contracts refer to each other as the network file lists them.
 
+use futures_util::future::join_all;
 use mars_client::network::names::{COLLECTOR, INCENTIVES};
 use mars_client::{Error, Mars};
 use serde_json::{Map, Value, json};
@@ -11,8 +12,10 @@ impl Checkup {
     /// Only a warning, because the DAO may have replaced a contract that the file still lists.
     pub(super) async fn wiring(&mut self, mars: &Mars, deployed: &[Deployed<'_>]) {
         let (query, mut strays) = (json!({"config": {}}), vec![]);
-        for Deployed { name, listed, .. } in deployed {
-            let config: Map<String, Value> = match mars.chain().smart(&listed.address, &query).await {
+        let configs =
+            join_all(deployed.iter().map(|it| mars.chain().smart(&it.listed.address, &query))).await;
+        for (Deployed { name, .. }, config) in deployed.iter().zip(configs) {
+            let config: Map<String, Value> = match config {
                 Ok(config) => config,
                 // Tokens have no configuration.
                 Err(Error::Rejected(refused)) if refused.does_not_know(&query) => continue,

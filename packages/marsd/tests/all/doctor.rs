@@ -113,3 +113,21 @@ fn a_configuration_that_cannot_be_read_is_a_problem() {
     );
     chain.stop();
 }
+
+#[test]
+fn a_list_that_cannot_be_read_is_not_taken_for_an_empty_one() {
+    let home = Home::deployed();
+    let chain = Running::with(&home, &[]);
+    let node = proxy::start(&chain.rpc, |call, reply| {
+        let data = call["params"]["data"].as_str().unwrap_or_default();
+        Some(if data.contains(&hex::encode(r#"{"collateral":"#)) {
+            node_error(call, "out of order")
+        } else {
+            reply
+        })
+    });
+    home.edit_network(|network| network["apis"]["rpc"] = json!([{"address": node}]));
+    let found = problems(&home);
+    assert!(["decimals", "escrows"].iter().all(|name| found[*name].contains("out of order")), "{found:?}");
+    chain.stop();
+}

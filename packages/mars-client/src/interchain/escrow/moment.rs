@@ -17,22 +17,21 @@ pub const MAX_LAG: u64 = 180;
 /// Returns both clients, pinned to their blocks of that moment.
 pub async fn align(here: &Chain, there: &Chain, chain_id: &str) -> Result<(Chain, Chain), Unchecked> {
     let (ours, theirs) = latest_heights(here, there, chain_id).await?;
-    let ours = Page::up_to(here, ours).await.map_err(Unchecked::Here)?;
-    let theirs = Page::up_to(there, theirs).await.map_err(Unchecked::There)?;
+    let (ours, theirs) = tokio::join!(Page::up_to(here, ours), Page::up_to(there, theirs));
+    let (ours, theirs) = (ours.map_err(Unchecked::Here)?, theirs.map_err(Unchecked::There)?);
     let moment = ours.newest.min(theirs.newest);
-    Ok((
-        pin(here, ours, moment).await.map_err(Unchecked::Here)?,
-        pin(there, theirs, moment).await.map_err(Unchecked::There)?,
-    ))
+    let (here, there) = tokio::join!(pin(here, ours, moment), pin(there, theirs, moment));
+    Ok((here.map_err(Unchecked::Here)?, there.map_err(Unchecked::There)?))
 }
 
 /// Fails if the other node runs another chain, or if the two are too far apart.
 pub async fn latest_heights(here: &Chain, there: &Chain, chain_id: &str) -> Result<(u64, u64), Unchecked> {
-    let theirs = there.status().await.map_err(Unchecked::There)?;
+    let (ours, theirs) = tokio::join!(here.status(), there.status());
+    let theirs = theirs.map_err(Unchecked::There)?;
     if theirs.chain_id != chain_id {
         return Err(Unchecked::WrongChain { found: theirs.chain_id, expected: chain_id.into() });
     }
-    let ours = here.status().await.map_err(Unchecked::Here)?;
+    let ours = ours.map_err(Unchecked::Here)?;
     match ours.block_time.abs_diff(theirs.block_time) {
         0..=MAX_LAG => Ok((ours.height, theirs.height)),
         lag if theirs.block_time < ours.block_time => Err(Unchecked::Behind(lag)),

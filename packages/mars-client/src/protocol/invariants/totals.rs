@@ -13,26 +13,36 @@ use serde_json::json;
 use super::gap::MANY_HOLDERS;
 use super::{Audit, Gap};
 use crate::Result;
-use crate::chain::Chain;
+use crate::chain::{Chain, together};
 use crate::protocol::list::PAGE;
 
 pub async fn of_token(chain: &Chain, token: &str) -> Result<Audit> {
-    let CoinsResponse { open, outside, locked, .. } = chain.smart(token, &json!({"coins": {}})).await?;
-    let backed = open.then(|| Invariant::at_most("coins_are_backed", outside, locked));
+    let query = json!({"coins": {}});
     let after = |last: Option<&String>| Cw20QueryMsg::AllAccounts { start_after: last.cloned(), limit: PAGE };
-    let holders =
-        chain.list_up_to(token, after, |page: AllAccountsResponse| page.accounts, MANY_HOLDERS).await?;
+    let (CoinsResponse { open, outside, locked, .. }, holders) = tokio::try_join!(
+        chain.smart(token, &query),
+        chain.list_up_to(token, after, |page: AllAccountsResponse| page.accounts, MANY_HOLDERS)
+    )?;
+    let backed = open.then(|| Invariant::at_most("coins_are_backed", outside, locked));
     let gap = if holders.len() < MANY_HOLDERS { Gap::TokenOutOfGas } else { Gap::Holders };
     Ok(Audit { invariants: backed.into_iter().collect(), gap: Some(gap) })
 }
 
 pub async fn of_treasury(chain: &Chain, treasury: &str) -> Result<Audit> {
     let chain = &chain.pinned().await?;
-    let ConfigResponse { usdm, xms, .. } = chain.smart(treasury, &QueryMsg::Config {}).await?;
-    let AssetsResponse { assets } = chain.smart(treasury, &QueryMsg::Assets {}).await?;
-    let PositionsResponse { positions, .. } = chain.smart(treasury, &QueryMsg::Positions {}).await?;
-    let solvency: SolvencyResponse = chain.smart(treasury, &QueryMsg::Solvency {}).await?;
-    let queue: Queue = chain.smart(treasury, &QueryMsg::Queue {}).await?;
+    let (
+        ConfigResponse { usdm, xms, .. },
+        AssetsResponse { assets },
+        PositionsResponse { positions, .. },
+        solvency,
+        queue,
+    ) = tokio::try_join!(
+        chain.smart(treasury, &QueryMsg::Config {}),
+        chain.smart(treasury, &QueryMsg::Assets {}),
+        chain.smart(treasury, &QueryMsg::Positions {}),
+        chain.smart::<SolvencyResponse>(treasury, &QueryMsg::Solvency {}),
+        chain.smart::<Queue>(treasury, &QueryMsg::Queue {})
+    )?;
 
     let sum = |parts: &[Uint128]| parts.iter().copied().fold(Uint128::zero(), Uint128::saturating_add);
     // No query has the USDM that positions have burned, so these bounds are looser by that amount.
@@ -56,18 +66,19 @@ pub async fn of_treasury(chain: &Chain, treasury: &str) -> Result<Audit> {
     for position in positions.into_iter().map(|entry| entry.position) {
         owed.push((format!("lp_of_pool_{}", position.pool), Asset::Cw20(position.lp_token), position.lp));
     }
-    for (name, asset, amount) in owed {
-        invariants.push(Invariant::at_most(
-            format!("{name}_is_held"),
-            amount,
-            balance(chain, treasury, &asset).await?,
-        ));
+    let balances = balances(chain, treasury, owed.iter().map(|(_, asset, _)| asset).collect()).await?;
+    for ((name, _, amount), held) in owed.into_iter().zip(balances) {
+        invariants.push(Invariant::at_most(format!("{name}_is_held"), amount, held));
     }
     Ok(Audit { invariants, gap: Some(Gap::TreasuryOutOfGas) })
 }
 
-/// A balance as contracts see it: a token's coins do not count.
-pub async fn balance(chain: &Chain, holder: &str, asset: &Asset) -> Result<Uint128> {
+/// Balances as contracts see them: a token's coins do not count.
+pub async fn balances(chain: &Chain, holder: &str, assets: Vec<&Asset>) -> Result<Vec<Uint128>> {
+    together(assets.into_iter().map(|asset| balance(chain, holder, asset))).await
+}
+
+async fn balance(chain: &Chain, holder: &str, asset: &Asset) -> Result<Uint128> {
     Ok(match asset {
         Asset::Native(denom) => chain.balance(holder, denom).await?.amount.parse().unwrap_or(Uint128::MAX),
         Asset::Cw20(token) => {

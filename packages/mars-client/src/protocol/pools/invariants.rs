@@ -8,14 +8,14 @@ use mars_types::swap::{PoolKind, PoolResponse, QueryMsg};
 use mars_types::{Asset, Invariant, InvariantsResponse};
 
 use super::MAX_PAGE;
-use crate::chain::Chain;
-use crate::protocol::invariants::totals::balance;
+use crate::chain::{Chain, together};
+use crate::protocol::invariants::totals::balances;
 use crate::protocol::invariants::{Audit, Gap};
 use crate::{Error, Mars, Result};
 
 pub async fn check(mars: &Mars) -> Result<Audit> {
     let (mars, swap) = (&mars.pinned().await?, mars.contract("swap")?);
-    let (known, count) = (super::known(mars, &[]).await?, super::count(mars.chain(), swap).await?);
+    let (known, count) = tokio::try_join!(super::known(mars, &[]), super::count(mars.chain(), swap))?;
     if count <= MAX_PAGE {
         match mars.chain().smart(swap, &QueryMsg::Invariants {}).await {
             Ok(InvariantsResponse { mut invariants, .. }) => {
@@ -36,9 +36,12 @@ pub async fn check(mars: &Mars) -> Result<Audit> {
 
 /// The contract's checks of shares and balances, under the same names.
 async fn of_pools(chain: &Chain, swap: &str, pools: &[PoolResponse]) -> Result<Vec<Invariant>> {
+    let (ledger, query) = (ledger(pools), Cw20QueryMsg::TokenInfo {});
+    let tokens = pools.iter().map(|pool| chain.smart::<TokenInfoResponse>(pool.lp_token.as_str(), &query));
+    let (tokens, balances) =
+        tokio::try_join!(together(tokens), balances(chain, swap, ledger.keys().collect()))?;
     let mut all = vec![];
-    for PoolResponse { pool, kind, lp_token, lp_supply, reserves, .. } in pools {
-        let token: TokenInfoResponse = chain.smart(lp_token.as_str(), &Cw20QueryMsg::TokenInfo {}).await?;
+    for (PoolResponse { pool, kind, lp_supply, reserves, .. }, token) in pools.iter().zip(tokens) {
         all.push(Invariant::at_most(
             format!("lp_tokens_of_{pool}_are_shares"),
             token.total_supply,
@@ -49,8 +52,8 @@ async fn of_pools(chain: &Chain, swap: &str, pools: &[PoolResponse]) -> Result<V
             all.push(Invariant::at_most(format!("shares_of_{pool}_are_covered"), (*lp_supply).into(), root));
         }
     }
-    for (asset, owed) in ledger(pools) {
-        all.push(Invariant::at_most(held(&asset), owed, balance(chain, swap, &asset).await?));
+    for ((asset, owed), balance) in ledger.into_iter().zip(balances) {
+        all.push(Invariant::at_most(held(&asset), owed, balance));
     }
     Ok(all)
 }

@@ -25,7 +25,8 @@ pub async fn check(mars: &Mars, modules: Modules<'_>, token: &str) -> Result<Opt
     if outside > locked {
         problems.push(format!("some are counterfeit: {amounts}"));
     }
-    if if_supported(modules.mint().await)?.is_some_and(|mint| inflates(&mint, &denom)) {
+    let (mint, can_send) = tokio::join!(modules.mint(), modules.can_send(&denom));
+    if if_supported(mint)?.is_some_and(|mint| inflates(&mint, &denom)) {
         problems.push(format!("the chain's inflation can create {denom}"));
     }
     if denom.starts_with("factory/") {
@@ -35,7 +36,7 @@ pub async fn check(mars: &Mars, modules: Modules<'_>, token: &str) -> Result<Opt
             None => problems.push(format!("the chain does not report who can mint {denom}")),
         }
     }
-    if !modules.can_send(&denom).await? {
+    if !can_send? {
         problems.push(format!("the chain has disabled sending {denom}"));
     }
     Ok(Some(verdict(problems, amounts)))

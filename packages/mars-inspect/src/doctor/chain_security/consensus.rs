@@ -64,10 +64,12 @@ pub async fn validators(chain: &Chain, pace: Pace) -> Finding {
 /// The deployer has no rights after the deployment, but it may still have most of the XMS.
 pub async fn deployer(mars: &Mars, dao: &ConfigResponse) -> Finding {
     let network = mars.network_file()?;
-    let deployer = mars.chain().contract_info(mars.contract(DAO)?).await?.creator;
+    let chain = mars.chain();
+    let (info, validators) =
+        tokio::try_join!(chain.contract_info(mars.contract(DAO)?), chain.bonded_validators())?;
     let held =
-        Coins::of(network).balance(mars.chain(), &deployer, &AssetUnchecked::cw20(dao.xms.as_str())).await?;
-    Ok(judge_deployer(held, Stakes::new(&mars.chain().bonded_validators().await?).total(), dao.pace))
+        Coins::of(network).balance(chain, &info.creator, &AssetUnchecked::cw20(dao.xms.as_str())).await?;
+    Ok(judge_deployer(held, Stakes::new(&validators).total(), dao.pace))
 }
 
 fn judge_deployer(held: Uint128, staked: Uint128, pace: Pace) -> Verdict {
@@ -82,19 +84,23 @@ pub async fn bond(mars: &Mars, dao: &ConfigResponse) -> Finding {
     if !mars.has(BOND) {
         return Ok(Err("the MarsDAO has no bond, so the validators alone can take the treasury".into()));
     }
-    let holdings: HoldingsResponse = mars.ask(BOND, &delegator::QueryMsg::Holdings {}).await?;
+    let (treasury, oracle) = (mars.treasury(), mars.oracle());
+    let question =
+        oracle::QueryMsg::Prices { assets: vec![AssetUnchecked::cw20(dao.xms.as_str())], market: None };
+    let (holdings, active, token, solvency, response) = tokio::try_join!(
+        mars.ask::<HoldingsResponse>(BOND, &delegator::QueryMsg::Holdings {}),
+        mars.chain().bonded_validators(),
+        mars.chain().smart::<TokenInfoResponse>(dao.xms.as_str(), &Cw20QueryMsg::TokenInfo {}),
+        treasury.solvency(),
+        oracle.query(&question),
+    )?;
+    let PricesResponse { prices, .. } = response;
     // Stake with a jailed or inactive validator neither votes nor signs.
-    let active = mars.chain().bonded_validators().await?;
     let counted = holdings.delegations.iter().filter(|one| active.contains_key(&one.validator));
     let bonded = counted.map(|one| one.amount).fold(Uint128::zero(), Uint128::saturating_add);
 
-    let token: TokenInfoResponse = mars.chain().smart(dao.xms.as_str(), &Cw20QueryMsg::TokenInfo {}).await?;
     let quorum = token.total_supply.checked_mul_ceil(Decimal::bps(dao.params.heavy_quorum.0.into()));
-    let solvency = mars.treasury().solvency().await?;
-    let question =
-        oracle::QueryMsg::Prices { assets: vec![AssetUnchecked::cw20(dao.xms.as_str())], market: None };
-    let response: PricesResponse = mars.oracle().query(&question).await?;
-    let price = response.prices.into_iter().find_map(|entry| entry.price).map(|price| price.band.low);
+    let price = prices.into_iter().find_map(|entry| entry.price).map(|price| price.band.low);
     let assets = solvency.unpriced.is_empty().then_some(solvency.external_high);
     Ok(judge_bond(bonded, quorum.unwrap_or(Uint128::MAX), price, assets))
 }

@@ -13,7 +13,8 @@ const MAX_FEE_COINS: usize = 10;
 
 pub async fn fees(mars: &Mars, modules: Modules<'_>) -> Finding {
     let offered: Vec<&str> = mars.network_file()?.fees.fee_tokens.iter().map(|token| &*token.denom).collect();
-    Ok(judge_fees(&modules.chain.app_name().await?, &modules.fee_coins().await?, &offered))
+    let (app, listed) = tokio::try_join!(modules.chain.app_name(), modules.fee_coins())?;
+    Ok(judge_fees(&app, &listed, &offered))
 }
 
 fn judge_fees(app: &str, listed: &[String], offered: &[&str]) -> Verdict {

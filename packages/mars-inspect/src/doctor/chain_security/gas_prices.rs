@@ -7,12 +7,14 @@ use super::modules::Modules;
 use super::{Finding, Verdict, if_supported, verdict};
 
 pub async fn check(mars: &Mars) -> Finding {
-    let Some(minimums) = if_supported(Modules::today(mars.chain()).min_gas_prices().await)? else {
+    let modules = Modules::today(mars.chain());
+    let (minimums, listed) = tokio::join!(modules.min_gas_prices(), modules.fee_coins());
+    let Some(minimums) = if_supported(minimums)? else {
         return Ok(Ok("not checked: the node does not report its settings".into()));
     };
     let network = mars.network_file()?;
     let offered: Result<Vec<_>, _> = network.fees.fee_tokens.iter().map(FeeToken::gas_price).collect();
-    let mut listed = Modules::today(mars.chain()).fee_coins().await?;
+    let mut listed = listed?;
     // The genesis lists a voucher before its channel exists.
     listed.retain(|denom| !denom.starts_with("ibc/") || network.native_asset(denom).is_some());
     Ok(judge(&listed, &minimums, &offered?))

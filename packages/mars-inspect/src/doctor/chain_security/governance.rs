@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use futures_util::{StreamExt, stream};
 use mars_client::Mars;
-use mars_client::chain::Chain;
 use mars_client::chain::governance::Proposal;
 use mars_client::chain::health_check::{HealthCheck, decision_time};
+use mars_client::chain::{Chain, together};
 use mars_client::network::names::DAO;
 use mars_codec::address;
 use mars_codec::proto::cosmos::gov::v1::VoteOption;
@@ -21,18 +22,22 @@ use serde_json::Value;
 use super::modules::Modules;
 use super::{Finding, verdict, xms};
 
+/// What a public node runs for one client. More would use up their time while they wait.
+const SIMULATIONS_AT_ONCE: usize = 2;
+
 pub async fn parameters(modules: Modules<'_>, dao: &ConfigResponse) -> Finding {
-    let rules = modules.rules().await?;
+    let (rules, max_gas, staking) =
+        tokio::try_join!(modules.rules(), modules.max_block_gas(), modules.staking())?;
     let minimum = if dao.pace == Pace::Test { Rules::DEVNET } else { Rules::PUBLIC };
     let mut problems = weaknesses(&rules, &minimum, &dao.params);
-    match modules.max_block_gas().await? {
+    match max_gas {
         None => problems.push("blocks have no gas limit".into()),
         Some(gas) if gas < MAX_BLOCK_GAS => {
             problems.push(format!("blocks hold {gas} gas, less than {MAX_BLOCK_GAS}"))
         }
         Some(_) => (),
     }
-    let history = modules.staking().await?.historical_entries;
+    let history = staking.historical_entries;
     if history > 0 {
         problems
             .push(format!("historical_entries is {history}, not 0, so every block copies all validators"));
@@ -70,21 +75,28 @@ fn weaknesses(rules: &Rules, min: &Rules, dao: &Params) -> Vec<String> {
 /// Looks for rights that need no vote.
 pub async fn permissions(mars: &Mars, modules: Modules<'_>) -> Finding {
     let mut problems = Vec::new();
-    let upload = modules.upload_access().await?;
+    let authority = address::encode(mars.prefix(), &address::module("gov"));
+    let (upload, dao, clients, grantees, breakers) = tokio::try_join!(
+        modules.upload_access(),
+        modules.chain.contract_info(mars.contract(DAO)?),
+        modules.allowed_clients(),
+        modules.grantees(&authority),
+        modules.circuit_breakers(),
+    )?;
     if upload.permission() == AccessType::Everybody {
         problems.push("anyone can upload code".into());
     }
-    let deployer = modules.chain.contract_info(mars.contract(DAO)?).await?.creator;
+    let deployer = dao.creator;
     if upload.addresses.contains(&deployer) {
         problems.push(format!("the deployer, {deployer}, can still upload code"));
     }
-    for client in modules.allowed_clients().await?.iter().filter(|client| *client != "07-tendermint") {
+    for client in clients.iter().filter(|client| *client != "07-tendermint") {
         problems.push(format!("IBC clients of the type {client:?} are allowed"));
     }
-    for grantee in modules.grantees(&address::encode(mars.prefix(), &address::module("gov"))).await? {
+    for grantee in grantees {
         problems.push(format!("{grantee} can act for the chain's governance without a vote"));
     }
-    for account in modules.circuit_breakers().await? {
+    for account in breakers {
         problems.push(format!("{account} can disable messages, such as the bond's vote"));
     }
     Ok(verdict(problems, format!("{} can upload code", count(length(upload.addresses.len()), "account"))))
@@ -93,8 +105,17 @@ pub async fn permissions(mars: &Mars, modules: Modules<'_>) -> Finding {
 pub async fn proposals(mars: &Mars) -> Finding {
     let (mut problems, mut notes) = (Vec::new(), Vec::new());
     let open = mars.chain().open_proposals().await?;
-    for proposal in &open {
-        let (id, health_check) = (proposal.id, HealthCheck::of(mars, proposal).await);
+    let health_checks = stream::iter(&open).map(|it| HealthCheck::of(mars, it)).buffered(SIMULATIONS_AT_ONCE);
+    let votes = together(open.iter().map(|&Proposal { id, .. }| async move {
+        let query = QueryMsg::Decision { proposal: id };
+        tokio::try_join!(
+            mars.ask::<DecisionResponse>(BOND, &query),
+            mars.chain().vote(id, mars.contract(BOND)?)
+        )
+    }));
+    let (health_checks, votes) = tokio::join!(health_checks.collect::<Vec<_>>(), votes);
+    for ((&Proposal { id, .. }, health_check), (decision, cast)) in open.iter().zip(health_checks).zip(votes?)
+    {
         problems.extend(
             health_check.obstacles.iter().map(|obstacle| format!("if proposal {id} passes, {obstacle}")),
         );
@@ -105,9 +126,8 @@ pub async fn proposals(mars: &Mars) -> Finding {
                 .map(|obstacle| format!("; with or without proposal {id}, {obstacle}")),
         );
         notes.extend(health_check.gap.map(|gap| format!("; proposal {id} {gap}")));
-        let decision: DecisionResponse = mars.ask(BOND, &QueryMsg::Decision { proposal: id }).await?;
         let remedy = format!("run marsd tx delegator vote {BOND} {id}");
-        match mars.chain().vote(id, mars.contract(BOND)?).await? {
+        match cast {
             None => problems.push(format!("validators vote with the bond on proposal {id}: {remedy}")),
             cast if cast != decision.option.map(vote_option) => {
                 problems
@@ -135,15 +155,20 @@ fn vote_option(vote: ChainVote) -> VoteOption {
 
 pub async fn upgrades(chain: &Chain) -> Finding {
     let (modules, mut problems) = (Modules::today(chain), Vec::new());
+    let (app, version, open, plan) = tokio::try_join!(
+        chain.app_name(),
+        chain.app_version(),
+        chain.open_proposals(),
+        modules.upgrade_plan()
+    )?;
     // Nodes stop as soon as a plan has a name for which they have a handler, because they take their binary for one that
     // was installed too early.
-    let fatal = known_plans(&chain.app_name().await?, &chain.app_version().await?);
-    for proposal in chain.open_proposals().await? {
+    let fatal = known_plans(&app, &version);
+    for proposal in open {
         if let Some(name) = fatal.iter().find(|name| has_plan(&proposal, name)) {
             problems.push(format!("proposal {} would halt the chain: its plan is named {name}", proposal.id));
         }
     }
-    let plan = modules.upgrade_plan().await?;
     if let Some(plan) = plan.as_ref().filter(|plan| fatal.contains(&plan.name.as_str())) {
         problems.push(format!("the plan {} halts the chain", plan.name));
     }

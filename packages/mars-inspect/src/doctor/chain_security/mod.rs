@@ -11,6 +11,8 @@ pub mod modules;
 pub mod proposed;
 
 use cosmwasm_std::Uint128;
+use futures_util::FutureExt;
+use futures_util::future::join_all;
 use mars_client::chain::Chain;
 use mars_client::network::names::DAO;
 use mars_client::{Error, Kind, Mars};
@@ -36,12 +38,13 @@ pub async fn check(mars: &Mars) -> Vec<(String, Verdict)> {
     if !has_dao(mars) {
         return Vec::new();
     }
+    let coins = COINS.map(|(_, token)| coins::check(mars, Modules::today(mars.chain()), token));
+    let (coins, chain) = tokio::join!(join_all(coins), of_chain(mars));
     let mut findings = Vec::new();
-    for (name, token) in COINS {
-        let found = coins::check(mars, Modules::today(mars.chain()), token).await;
+    for ((name, _), found) in COINS.into_iter().zip(coins) {
         findings.extend(found.transpose().map(|found| (name, found)));
     }
-    match of_chain(mars).await {
+    match chain {
         Ok(found) => findings.extend(found),
         Err(failure) => findings.push((OVERRULE, Err(failure))),
     }
@@ -58,19 +61,20 @@ async fn of_chain(mars: &Mars) -> Result<Vec<(&'static str, Finding)>, Error> {
     }
     let dao = mars.governance().config().await?;
     let modules = Modules::today(mars.chain());
-    Ok(vec![
-        ("chain parameters", governance::parameters(modules, &dao).await),
-        ("chain permissions", governance::permissions(mars, modules).await),
-        ("chain fees", denial_of_service::fees(mars, modules).await),
-        ("gas prices", gas_prices::check(mars).await),
-        ("chain messages", denial_of_service::messages(modules).await),
-        ("chain proposals", governance::proposals(mars).await),
-        ("chain upgrades", governance::upgrades(mars.chain()).await),
-        ("bond", consensus::bond(mars, &dao).await),
-        ("validators", consensus::validators(mars.chain(), dao.pace).await),
-        ("deployer's XMS", consensus::deployer(mars, &dao).await),
-        ("pinned codes", governance::pins(mars, modules).await),
-    ])
+    let checks = [
+        ("chain parameters", governance::parameters(modules, &dao).boxed_local()),
+        ("chain permissions", governance::permissions(mars, modules).boxed_local()),
+        ("chain fees", denial_of_service::fees(mars, modules).boxed_local()),
+        ("gas prices", gas_prices::check(mars).boxed_local()),
+        ("chain messages", denial_of_service::messages(modules).boxed_local()),
+        ("chain proposals", governance::proposals(mars).boxed_local()),
+        ("chain upgrades", governance::upgrades(mars.chain()).boxed_local()),
+        ("bond", consensus::bond(mars, &dao).boxed_local()),
+        ("validators", consensus::validators(mars.chain(), dao.pace).boxed_local()),
+        ("deployer's XMS", consensus::deployer(mars, &dao).boxed_local()),
+        ("pinned codes", governance::pins(mars, modules).boxed_local()),
+    ];
+    Ok(join_all(checks.map(|(name, check)| check.map(move |found| (name, found)))).await)
 }
 
 fn has_dao(mars: &Mars) -> bool {
@@ -86,8 +90,9 @@ async fn is_mars_chain(chain: &Chain) -> Result<bool, Error> {
 /// change it.
 async fn host(mars: &Mars) -> Result<String, Error> {
     let modules = Modules::today(mars.chain());
-    let (denom, rules) = (modules.staking().await?.bond_denom, modules.rules().await?);
-    let stakes = consensus::Stakes::new(&mars.chain().bonded_validators().await?);
+    let (staking, rules, validators) =
+        tokio::try_join!(modules.staking(), modules.rules(), mars.chain().bonded_validators())?;
+    let (denom, stakes) = (staking.bond_denom, consensus::Stakes::new(&validators));
     let show = |amount: Uint128| mars.show_coin(&denom, &amount.to_string());
     let quorum = stakes.total().checked_mul_ceil(rules.quorum).unwrap_or(Uint128::MAX);
     // Chains before SDK 0.50 have no expedited proposals.

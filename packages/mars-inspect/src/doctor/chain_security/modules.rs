@@ -106,10 +106,9 @@ impl<'a> Modules<'a> {
     }
 
     pub async fn rules(&self) -> Result<Rules> {
-        let staking = self.staking().await?;
         let request = gov::QueryParamsRequest { params_type: "tallying".into() };
-        let response: gov::QueryParamsResponse =
-            self.chain.query("/cosmos.gov.v1.Query/Params", &request).await?;
+        let (staking, response): (_, gov::QueryParamsResponse) =
+            tokio::try_join!(self.staking(), self.chain.query("/cosmos.gov.v1.Query/Params", &request))?;
         let gov = self.edited("cosmos.gov.v1", response.params.unwrap_or_default());
         let deposit = |coins: &[Coin]| {
             let coin = coins.iter().find(|coin| coin.denom == staking.bond_denom);

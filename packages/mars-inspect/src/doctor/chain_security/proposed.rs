@@ -1,5 +1,6 @@
 //! Runs the checks of the chain's settings on those that a chain proposal would leave.
 
+use mars_client::chain::together;
 use mars_client::{Any, Error, Mars};
 use mars_types::governance::ConfigResponse;
 
@@ -31,19 +32,20 @@ async fn problems(
     modules: Modules<'_>,
     dao: Option<&ConfigResponse>,
 ) -> Result<Vec<String>, Error> {
-    let mut verdicts = Vec::new();
-    for (_, token) in COINS {
-        verdicts.extend(coins::check(mars, modules, token).await?);
-    }
-    if let Some(dao) = dao {
-        verdicts.extend([
-            governance::parameters(modules, dao).await?,
-            governance::permissions(mars, modules).await?,
-            denial_of_service::fees(mars, modules).await?,
-            denial_of_service::messages(modules).await?,
-            governance::pins(mars, modules).await?,
-        ]);
-    }
+    let of_chain = async {
+        let Some(dao) = dao else { return Ok(Vec::new()) };
+        let verdicts = tokio::try_join!(
+            governance::parameters(modules, dao),
+            governance::permissions(mars, modules),
+            denial_of_service::fees(mars, modules),
+            denial_of_service::messages(modules),
+            governance::pins(mars, modules),
+        )?;
+        Ok(Vec::from(<[_; 5]>::from(verdicts)))
+    };
+    let of_coins = together(COINS.map(|(_, token)| coins::check(mars, modules, token)));
+    let (of_coins, of_chain) = tokio::try_join!(of_coins, Box::pin(of_chain))?;
+    let verdicts: Vec<_> = of_coins.into_iter().flatten().chain(of_chain).collect();
     let failed = verdicts.iter().filter_map(|verdict| verdict.as_ref().err());
     Ok(failed.flat_map(|problems| problems.split(SEPARATOR)).map(String::from).collect())
 }

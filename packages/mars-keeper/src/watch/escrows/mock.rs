@@ -38,13 +38,19 @@ async fn serve(side: &str, changes: &Value) -> Value {
             match node["fault"].as_str() {
                 Some("hangs") => std::future::pending().await,
                 Some("garbage") => "<html>".to_string(),
-                _ => json!({"jsonrpc": "2.0", "id": request["id"], "result": respond(&node, &request)})
-                    .to_string(),
+                _ => reply(&node, &request).to_string(),
             }
         }
     });
     tokio::spawn(axum::serve(listener, router).into_future());
     json!({"address": address})
+}
+
+fn reply(node: &Value, request: &Value) -> Value {
+    match request.as_array() {
+        Some(batch) => batch.iter().map(|call| reply(node, call)).collect(),
+        None => json!({"jsonrpc": "2.0", "id": request["id"], "result": respond(node, request)}),
+    }
 }
 
 fn respond(node: &Value, request: &Value) -> Value {
