@@ -36,6 +36,7 @@ mod refunds;
 mod rehearsal;
 mod releases;
 mod round_trips;
+mod round_trips_history;
 mod sender;
 mod start;
 mod statement;
