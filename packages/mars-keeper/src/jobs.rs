@@ -21,6 +21,7 @@ use mars_client::protocol::delegator::{self, Delegator};
 use serde::Serialize;
 use strum::{Display, EnumString, IntoStaticStr, VariantArray};
 
+use crate::rounds::Run;
 use crate::shared::Shared;
 use crate::tick::{Call, Tick};
 
@@ -111,6 +112,23 @@ impl Job {
 }
 
 impl Job {
+    /// Makes the calls that [`Job::due`] cannot list, because each depends on the result of the one before. That can
+    /// take minutes, so it returns the block to go on with.
+    pub(crate) async fn make_dependent_calls<'a>(
+        self,
+        run: &mut Run<'a>,
+        tick: Tick<'a>,
+    ) -> Result<Tick<'a>> {
+        if self != Self::Liquidate {
+            return Ok(tick);
+        }
+        if let Err(error) = liquidate::clear(run, tick).await {
+            run.report(Err(error));
+        }
+        let shared = run.shared;
+        shared.tick().await
+    }
+
     /// The calls that the sender can make now. [`Job::Feed`] has none, because each feeder makes its own. Some jobs
     /// are done only if the keeper file has a section for them.
     pub(crate) async fn due(self, shared: &Shared, tick: Tick<'_>) -> Result<Vec<Call>> {
@@ -122,7 +140,6 @@ impl Job {
             },
             Self::Unwind => unwind::due(tick).await,
             Self::Settle => settle::due(tick).await,
-            // Liquidations depend on each other, so a `liquidate::Series` plans them one batch at a time.
             Self::Liquidate => overdue::due(tick).await,
             Self::Poke => poke::due(tick).await,
             Self::Fees => fees::due(tick).await,

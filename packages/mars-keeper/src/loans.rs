@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use cosmwasm_std::Uint128;
+use mars_client::chain::together;
 use mars_client::{Mars, Result};
 use mars_types::fixed_income::{CollateralEntry, LoanResponse, Params};
 use mars_types::oracle::ActionKind;
@@ -81,21 +82,19 @@ pub async fn troubled(tick: Tick<'_>) -> Result<Vec<Troubled>> {
 
 /// Reads every loan that has debt.
 pub async fn debts(tick: Tick<'_>) -> Result<Vec<Debt>> {
-    let mut found = vec![];
-    for date in tick.loans().maturities().await?.dates.iter().filter(|date| !date.debt.is_zero()) {
-        let loans = tick.loans().with_debt(date.date).await?;
-        found.extend(loans.into_iter().map(|loan| Debt { date: date.date, terms: date.terms, loan }));
-    }
-    Ok(found)
+    let mut dates = tick.loans().maturities().await?.dates;
+    dates.retain(|date| !date.debt.is_zero());
+    let loans = together(dates.iter().map(|date| tick.loans().with_debt(date.date))).await?;
+    let debts = dates.iter().zip(loans).flat_map(|(date, loans)| {
+        loans.into_iter().map(|loan| Debt { date: date.date, terms: date.terms, loan })
+    });
+    Ok(debts.collect())
 }
 
 /// The prices of the assets that secure any debt.
 pub async fn prices(tick: Tick<'_>) -> Result<Vec<Priced>> {
-    let mut prices = vec![];
-    for entry in tick.loans().collateral_in_use().await? {
-        prices.push(Priced::query(tick, entry).await?);
-    }
-    Ok(prices)
+    let entries = tick.loans().collateral_in_use().await?;
+    together(entries.into_iter().map(|entry| Priced::query(tick, entry))).await
 }
 
 /// An asset and its high price, if liquidations can use that.
@@ -119,6 +118,10 @@ impl Priced {
     /// Whether the speed limit keeps the contract's price above the market.
     pub fn is_held_up(&self) -> bool {
         self.limited18 > self.reported18
+    }
+
+    pub fn has_price_of(&self, other: &Self) -> bool {
+        (self.limited18, self.reported18) == (other.limited18, other.reported18)
     }
 
     /// The market value in µUSD; none without a price.
@@ -178,6 +181,11 @@ pub(crate) mod tests {
         Priced { entry, limited18: high18, reported18: high18 }
     }
 
+    /// The market is at `reported`, and the speed limit holds the contract's price at `limited`.
+    pub fn falling_btc(limited: u128, reported: u128) -> Priced {
+        Priced { reported18: btc(Some(reported)).reported18, ..btc(Some(limited)) }
+    }
+
     /// A loan of `usdm` against 0.1 BTC, late from second 1,000 on.
     pub fn loan(usdm: u128) -> LoanResponse {
         let debt = Uint128::new(usdm * 1_000_000);
@@ -193,7 +201,7 @@ pub(crate) mod tests {
 
     #[test]
     fn the_limited_price_decides_about_a_loan_and_the_reported_one_about_profit() {
-        let crashed = Priced { reported18: btc(Some(30_000)).reported18, ..btc(Some(54_000)) };
+        let crashed = falling_btc(54_000, 30_000);
         assert!(!crashed.is_troubled(&loan(4_000), &Params::default(), 0));
         assert_eq!(crashed.value(Uint128::new(100_000_000)), Some(30_000_000_000));
     }

@@ -2,15 +2,13 @@
 
 use std::cell::Cell;
 
-use cosmwasm_std::Uint128;
-use futures_util::future::join_all;
+use futures_util::future::{join, join_all};
 use mars_client::{Error, Refused, Result};
 use mars_types::RefusalCode;
 
 use crate::account::Account;
 use crate::config::Config;
 use crate::jobs::Job;
-use crate::jobs::liquidate::{Batch, Series, Step};
 use crate::shared::{Planned, Shared};
 use crate::tick::{Call, Tick};
 use crate::turns::Turns;
@@ -28,8 +26,8 @@ pub enum Mode<'a> {
 
 /// One run of a job.
 pub struct Run<'a> {
-    shared: &'a Shared,
-    account: &'a mut Account,
+    pub shared: &'a Shared,
+    pub account: &'a mut Account,
     job: Job,
     mode: Mode<'a>,
     results: Vec<Result<Planned>>,
@@ -38,7 +36,7 @@ pub struct Run<'a> {
     has_expired: Cell<bool>,
 }
 
-enum Outcome {
+pub enum Outcome {
     Done(Planned),
     NotWorthItsFee,
     /// By the simulation, so nothing was sent.
@@ -53,11 +51,6 @@ impl<'a> Run<'a> {
 
     /// Does what is due, and returns the result of each call. None while other keepers have their turn.
     pub async fn all(mut self, tick: Tick<'a>) -> Option<Vec<Result<Planned>>> {
-        if let Some(max_usdm) = self.shared.max_usdm.filter(|_| self.job == Job::Liquidate)
-            && let Err(error) = self.liquidate(tick, max_usdm).await
-        {
-            self.report(Err(error));
-        }
         match self.rounds(tick).await {
             _ if self.is_waiting => return None,
             Ok(()) => {
@@ -76,74 +69,11 @@ impl<'a> Run<'a> {
         self.results
     }
 
-    /// Liquidates batch after batch. Returns the error that ends the series early.
-    async fn liquidate(&mut self, tick: Tick<'a>, max_usdm: Uint128) -> Result<()> {
-        let (shared, fee_denom) = (self.shared, &self.shared.config.chain.max_gas_price.denom);
-        let (account, pace) = (self.account.address.as_ref(), shared.pace.get());
-        let Some(mut series) = Series::read(tick, account, max_usdm, fee_denom, pace).await? else {
-            return Ok(());
-        };
-        let result = self.batches(&mut series).await;
-        shared.pace.set(series.pace);
-        result
-    }
-
-    async fn batches(&mut self, series: &mut Series) -> Result<()> {
-        let shared = self.shared;
-        loop {
-            let tick = shared.tick().await?;
-            let max_loans = self.max_batch(tick).await;
-            let step = series.next(tick.by(self.account.sender()), max_loans).await;
-            for failure in series.failures.drain(..) {
-                // A transaction that was sent has been counted.
-                if matches!(failure, Error::Rejected(_)) {
-                    shared.watcher.metrics.call(self.job, "failed");
-                }
-                self.report(Err(failure));
-            }
-            let batch = match step? {
-                Step::Batch(batch) if self.has_turn(tick) => batch,
-                Step::Skip => continue,
-                Step::Batch(_) | Step::End => return Ok(()),
-            };
-            let batches = series.spread(tick.by(self.account.sender()), batch, max_loans).await;
-            let outcomes = self.attempt_all(tick, batches.iter().map(|batch| &batch.call).collect()).await;
-            // Every outcome counts, even after one that ends the series.
-            let ends: Vec<_> =
-                batches.iter().zip(outcomes).map(|(batch, it)| self.settle(series, batch, it)).collect();
-            ends.into_iter().collect::<Result<()>>()?;
-        }
-    }
-
-    /// Tells the series how a batch went.
-    fn settle(&mut self, series: &mut Series, batch: &Batch, outcome: Outcome) -> Result<()> {
-        match outcome {
-            Outcome::Done(done) => {
-                if done.txhash.is_some() {
-                    series.paid(batch)
-                } else {
-                    series.only_planned(batch)
-                }
-                self.report(Ok(done));
-            }
-            Outcome::NotWorthItsFee => series.not_worth(batch),
-            Outcome::Refused(refused) => series.failed(batch, Error::Rejected(refused))?,
-            Outcome::Failed(error) => {
-                self.shared.watcher.log(&format!("{}: {}: {error}", self.job, batch.call.why));
-                series.failed(batch, error)?;
-            }
-        }
-        Ok(())
-    }
-
     /// Makes the calls that are due, and again while some succeed. A rejection is a failure only if its call is still
     /// due afterwards: otherwise someone else was faster. Returns an error if the job cannot find its calls.
     async fn rounds(&mut self, mut tick: Tick<'a>) -> Result<()> {
         let (shared, job) = (self.shared, self.job);
-        if job == Job::Liquidate {
-            // The series may have taken minutes.
-            tick = shared.tick().await?;
-        }
+        tick = job.make_dependent_calls(self, tick).await?;
         let mut calls = job.due(shared, tick.by(self.account.sender())).await?;
         if calls.is_empty() || !self.has_turn(tick) {
             return Ok(());
@@ -206,10 +136,12 @@ impl<'a> Run<'a> {
     }
 
     /// Sends each call in a transaction of its own, without waiting for the others' blocks.
-    async fn attempt_all(&mut self, tick: Tick<'_>, calls: Vec<&Call>) -> Vec<Outcome> {
+    pub async fn attempt_all(&mut self, tick: Tick<'_>, calls: Vec<&Call>) -> Vec<Outcome> {
         let mut accounts = vec![self.account.clone(); calls.len()];
-        let attempts =
-            accounts.iter_mut().zip(calls).map(|(account, call)| self.attempt_as(account, tick, call));
+        let attempts = accounts
+            .iter_mut()
+            .zip(calls)
+            .map(|(account, call)| self.attempt_as(account, tick, call, async {}));
         let outcomes = join_all(attempts).await;
         // It remembers a raised gas price.
         if let Some(account) = accounts.pop() {
@@ -219,13 +151,29 @@ impl<'a> Run<'a> {
     }
 
     async fn attempt(&mut self, tick: Tick<'_>, call: &Call) -> Outcome {
+        self.attempt_while(tick, call, async {}).await
+    }
+
+    /// Does `meanwhile` while the call waits for its block, and not at all if the call is not sent.
+    pub async fn attempt_while(
+        &mut self,
+        tick: Tick<'_>,
+        call: &Call,
+        meanwhile: impl Future<Output = ()>,
+    ) -> Outcome {
         let mut account = self.account.clone();
-        let outcome = self.attempt_as(&mut account, tick, call).await;
+        let outcome = self.attempt_as(&mut account, tick, call, meanwhile).await;
         *self.account = account;
         outcome
     }
 
-    async fn attempt_as(&self, account: &mut Account, tick: Tick<'_>, call: &Call) -> Outcome {
+    async fn attempt_as(
+        &self,
+        account: &mut Account,
+        tick: Tick<'_>,
+        call: &Call,
+        meanwhile: impl Future<Output = ()>,
+    ) -> Outcome {
         let (shared, job) = (self.shared, self.job);
         let estimate = match shared.estimate(account, call, tick.now).await {
             Ok(estimate) => estimate,
@@ -242,7 +190,7 @@ impl<'a> Run<'a> {
         if matches!(self.mode, Mode::Plan) {
             return Outcome::Done(Planned { job, why, fee, reward, txhash: None });
         }
-        let sent = shared.send_estimated(account, job, call, estimate, tick.now).await;
+        let (sent, ()) = join(shared.send_estimated(account, job, call, estimate, tick.now), meanwhile).await;
         if matches!(sent, Err(Error::NotIncluded { .. })) {
             self.has_expired.set(true);
         }
@@ -252,7 +200,7 @@ impl<'a> Run<'a> {
     /// A key's transactions execute in order, so a batch that waits for room would hold up its other jobs. A small one
     /// fits into what a crowded block has left. Reports and pauses must not wait even for a higher bid.
     /// Sudden congestion can still hold up those jobs until one large batch has expired.
-    async fn max_batch(&self, tick: Tick<'_>) -> usize {
+    pub async fn max_batch(&self, tick: Tick<'_>) -> usize {
         let Config { chain, feed, guard, .. } = &self.shared.config;
         let mut urgent = feed.iter().flat_map(|feed| &feed.keys).chain(guard.iter().map(|guard| &guard.key));
         let is_urgent = urgent.any(|key| *key == chain.key);
@@ -268,7 +216,7 @@ impl<'a> Run<'a> {
     }
 
     /// For a job that has a call to make.
-    fn has_turn(&mut self, tick: Tick<'_>) -> bool {
+    pub fn has_turn(&mut self, tick: Tick<'_>) -> bool {
         if let Mode::InTurn(turns) = &mut self.mode {
             let wait = self.shared.config.chain.wait.as_secs();
             self.is_waiting |= !turns.is_mine(self.job, self.account.address.as_ref(), wait, tick.now);
@@ -276,7 +224,7 @@ impl<'a> Run<'a> {
         !self.is_waiting
     }
 
-    fn report(&mut self, result: Result<Planned>) {
+    pub fn report(&mut self, result: Result<Planned>) {
         if matches!(self.mode, Mode::InTurn(_)) {
             log(self.shared, self.job, &result);
         }

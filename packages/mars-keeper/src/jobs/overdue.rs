@@ -2,9 +2,11 @@
 //! reserve.
 
 use cosmwasm_std::Uint128;
+use futures_util::try_join;
 use mars_client::Result;
+use mars_client::chain::together;
 use mars_types::fixed_income::{
-    AUCTION_STEP, AuctionReceipt, ExecuteMsg, LoanResponse, ReserveResponse, SALE_AFTER,
+    AUCTION_STEP, AuctionReceipt, DatesResponse, ExecuteMsg, LoanResponse, ReserveResponse, SALE_AFTER,
 };
 
 use crate::loans::CONTRACT;
@@ -17,9 +19,9 @@ pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
     if !tick.has(CONTRACT) {
         return Ok(vec![]);
     }
-    let ReserveResponse { reserve, .. } = tick.loans().reserve().await?;
+    let (ReserveResponse { reserve, .. }, DatesResponse { dates, .. }) =
+        try_join!(tick.loans().reserve(), tick.loans().maturities())?;
     let mut calls = vec![];
-    let dates = tick.loans().maturities().await?.dates;
     if let Some(short) = dates.iter().find(|date| !date.lost.is_zero())
         && reserve >= short.lost.min(MIN_COVER)
     {
@@ -29,9 +31,10 @@ pub async fn due(tick: Tick<'_>) -> Result<Vec<Call>> {
     for date in
         dates.iter().filter(|date| !date.debt.is_zero() && tick.now >= date.date.saturating_add(SALE_AFTER))
     {
-        for loan in tick.loans().with_debt(date.date).await? {
-            calls.extend(end(tick, date.date, &loan).await?);
-        }
+        let loans = tick.loans().with_debt(date.date).await?;
+        calls.extend(
+            together(loans.iter().map(|loan| end(tick, date.date, loan))).await?.into_iter().flatten(),
+        );
     }
     Ok(calls)
 }

@@ -1,7 +1,7 @@
 //! What the keeper would pay for one loan.
 
 use cosmwasm_std::Uint128;
-use mars_client::{Any, Result};
+use mars_client::{Any, Mars, Result};
 use mars_math::bps_of_floor;
 use mars_types::fixed_income::{Cw20HookMsg, LiquidateReceipt, QueryMsg};
 use mars_types::{Asset, RefusalCode, Simulation};
@@ -33,11 +33,11 @@ pub enum Quote {
     Gone,
 }
 
-impl Payment {
+impl Quote {
     /// The largest payment up to `max` that the contract accepts.
-    pub async fn quote(tick: Tick<'_>, id: usize, troubled: Troubled, max: Uint128) -> Result<Quote> {
+    pub async fn query(mars: &Mars, id: usize, troubled: Troubled, max: Uint128) -> Result<Self> {
         if troubled.collateral.value(troubled.loan.loan.collateral).is_none() {
-            return Ok(Quote::Waits);
+            return Ok(Self::Waits);
         }
         let query = |usdm| QueryMsg::SimulateLiquidate {
             date: troubled.date,
@@ -45,27 +45,38 @@ impl Payment {
             borrower: troubled.loan.borrower.to_string(),
             usdm,
         };
-        let receipt = match tick.loans().query::<Simulation<LiquidateReceipt>>(&query(max)).await?.result() {
+        let receipt = match mars.loans().query::<Simulation<LiquidateReceipt>>(&query(max)).await?.result() {
             Err(refusal) if matches!(refusal.code, RefusalCode::Healthy | RefusalCode::NotFound) => {
-                return Ok(Quote::Gone);
+                return Ok(Self::Gone);
             }
             // A partial repayment must not leave dust.
             Err(refusal) if refusal.code == RefusalCode::TooSmall => {
-                tick.loans()
+                mars.loans()
                     .query::<Simulation<_>>(&query(max.saturating_sub(troubled.min_part)))
                     .await?
                     .receipt
             }
             simulated => simulated.ok(),
         };
-        let Some(receipt) = receipt else { return Ok(Quote::Waits) };
+        Ok(receipt.map_or(Self::Waits, |receipt| Self::of(id, troubled, receipt, max)))
+    }
+
+    pub fn of(id: usize, troubled: Troubled, receipt: LiquidateReceipt, max: Uint128) -> Self {
         let min_taken = less_slippage(receipt.taken);
         let value = Uint128::new(troubled.collateral.value(min_taken).unwrap_or_default());
         if value <= receipt.paid {
-            return Ok(Quote::Waits);
+            return Self::Waits;
         }
         let amount = amount(&receipt, max);
-        Ok(Quote::Pays(Box::new(Self { id, troubled, receipt, amount, min_taken, value })))
+        Self::Pays(Box::new(Payment { id, troubled, receipt, amount, min_taken, value }))
+    }
+}
+
+impl Payment {
+    /// Whether the contract would give the same quote for the loan as it is now, and another `max`.
+    pub fn still_holds(&self, now: &Troubled, max: Uint128) -> bool {
+        let LiquidateReceipt { paid, most, .. } = self.receipt;
+        paid == most && paid <= max && self.troubled.collateral.has_price_of(&now.collateral)
     }
 
     pub fn message(&self, tick: Tick<'_>, usdm: &Asset) -> Result<Any> {
@@ -106,6 +117,10 @@ fn amount(receipt: &LiquidateReceipt, max: Uint128) -> Uint128 {
 /// Deducts 0.5% for slippage.
 pub fn less_slippage(amount: Uint128) -> Uint128 {
     amount.multiply_ratio(995u128, 1_000u128)
+}
+
+pub fn sum(payments: &[Payment], of: impl Fn(&Payment) -> Uint128) -> Uint128 {
+    payments.iter().map(of).fold(Uint128::zero(), Uint128::saturating_add)
 }
 
 #[cfg(test)]

@@ -5,7 +5,6 @@ use mars_types::fixed_income::{LiquidateReceipt, Loan, Params};
 
 use super::*;
 use crate::loans::tests::{btc, loan};
-use crate::tick::Call;
 
 /// Loans of so many USDM. Their collateral supports 4,800.
 fn series(debts: &[u128], start: u64) -> Series {
@@ -63,6 +62,25 @@ fn only_a_failure_in_a_block_moves_the_keeper_to_other_loans() {
         Error::Failed { txhash: String::new(), height: 1, gas_used: 1, gas_wanted: 2, refused: refused() };
     series.failed(&batch(&series), lost).unwrap();
     assert_eq!((series.start == 0, series.pace.size()), (false, 10));
+}
+
+#[test]
+fn an_early_quote_holds_only_for_a_whole_payment_at_the_same_price() {
+    let mut series = series(&[5_000], 0);
+    let sent = batch(&series);
+    let (whole, debt) = (sent.payments[0].clone(), Uint128::new(5_000_000_000));
+    let at = |usd| series.queue(&[btc(Some(usd))], 0).remove(0).1;
+    assert!(whole.still_holds(&at(60_000), debt));
+    assert!(!whole.still_holds(&at(59_999), debt), "another price");
+    assert!(!whole.still_holds(&at(60_000), debt - Uint128::one()), "the balance has shrunk");
+    let part = Payment { receipt: LiquidateReceipt { most: debt + debt, ..whole.receipt }, ..whole.clone() };
+    assert!(!part.still_holds(&at(60_000), debt + debt), "the balance has grown");
+
+    series.ahead.insert(whole.id, whole);
+    let refused = Refused { codespace: "wasm".into(), code: 5, log: String::new() };
+    let two = Batch { payments: [sent.payments.as_slice(); 2].concat(), ..sent };
+    series.failed(&two, Error::Rejected(refused)).unwrap();
+    assert!(series.ahead.is_empty(), "a rival may be at work");
 }
 
 #[test]
