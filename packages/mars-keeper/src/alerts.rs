@@ -3,52 +3,20 @@
 
 mod growth;
 mod incidents;
+mod kind;
 pub mod program;
+
+use std::fmt::Display;
 
 use cosmwasm_std::Uint256;
 use mars_client::io::text;
-use serde::{Deserialize, Serialize};
 
 pub use self::incidents::{Incidents, Notice};
+pub use self::kind::{AlertKind, Severity};
 
 /// PagerDuty rejects a summary of over 1,024 characters. No text has more characters or UTF-16 units than bytes.
 const MAX_TEXT_BYTES: usize = 1_000;
 const ELLIPSIS: &str = "...";
-
-/// The kinds for which somebody should be woken.
-const CRITICAL: [&str; 24] = [
-    "backing",
-    "escrow",
-    "escrow_frozen",
-    "grant",
-    "guard",
-    "invariant",
-    "liquidation",
-    "node",
-    "pause",
-    "pause_ending",
-    "price",
-    "recovery",
-    "recovery_timer",
-    "redemptions",
-    "report",
-    "role",
-    "route_burns",
-    "route_deficit",
-    "route_unchecked",
-    "route_unwatched",
-    "speed_limit",
-    "spike",
-    "unpriced",
-    "vote",
-];
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Severity {
-    Warning,
-    Critical,
-}
 
 /// The amount that is missing, by the number of the node that reports it.
 pub type Sizes = std::collections::BTreeMap<usize, Uint256>;
@@ -56,7 +24,7 @@ pub type Sizes = std::collections::BTreeMap<usize, Uint256>;
 /// Something that the operator should look at. `kind` and `about` identify it, so figures belong in `text`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alert {
-    pub kind: &'static str,
+    pub kind: AlertKind,
     pub about: String,
     pub text: String,
     pub severity: Severity,
@@ -68,14 +36,13 @@ pub struct Alert {
 }
 
 impl Alert {
-    pub fn new(kind: &'static str, about: impl Into<String>, text: impl Into<String>) -> Self {
+    pub fn new(kind: AlertKind, about: impl Into<String>, text: impl Into<String>) -> Self {
         let [about, text] = [about.into(), text.into()].map(|text| plain(&text));
-        let severity = if CRITICAL.contains(&kind) { Severity::Critical } else { Severity::Warning };
         Self {
             kind,
             about,
             text,
-            severity,
+            severity: kind.rules().severity,
             hidden_by: vec![],
             not_hiding: vec![],
             sizes: Sizes::new(),
@@ -105,9 +72,15 @@ impl Alert {
         Self { is_silent: true, ..self }
     }
 
-    /// Names another alert, as `KIND` or `KIND/ABOUT`, during which the check cannot tell whether this one has ended.
-    pub fn hidden_by(mut self, other: impl Into<String>) -> Self {
-        self.hidden_by.push(other.into());
+    /// Names another alert, during which the check cannot tell whether this one has ended.
+    pub fn hidden_by(mut self, kind: AlertKind, about: impl Display) -> Self {
+        self.hidden_by.push(format!("{kind}/{about}"));
+        self
+    }
+
+    /// Like [`Alert::hidden_by`], for every alert of a kind.
+    pub fn hidden_by_any(mut self, kind: AlertKind) -> Self {
+        self.hidden_by.push(kind.to_string());
         self
     }
 
@@ -117,7 +90,7 @@ impl Alert {
     }
 
     fn is_named(&self, name: &str) -> bool {
-        name == self.kind || name.split_once('/') == Some((self.kind, &self.about))
+        name == self.kind.name() || name.split_once('/') == Some((self.kind.name(), &self.about))
     }
 }
 
@@ -173,8 +146,6 @@ fn escape(text: &str, is_markup: impl Fn(char, char) -> bool) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
 
     #[test]
@@ -191,7 +162,7 @@ mod tests {
 
     #[test]
     fn an_error_keeps_its_comparisons_but_no_markup() {
-        assert_eq!(Alert::new("job", "", "1 <= 2 < 3\n<!here>").text, r"1 <= 2 < 3 \u{3c}!here>");
+        assert_eq!(Alert::new(AlertKind::Job, "", "1 <= 2 < 3\n<!here>").text, r"1 <= 2 < 3 \u{3c}!here>");
     }
 
     #[test]
@@ -203,13 +174,5 @@ mod tests {
                 assert_eq!(abridged(format!("{lead}{}", unit.repeat(1_001))), format!("{lead}{kept}..."));
             }
         }
-    }
-
-    #[test]
-    fn prometheus_calls_the_same_kinds_critical() {
-        let rules = include_str!("../../../deploy/monitoring/alerts.yml").split("- alert:");
-        let critical = rules.filter(|rule| rule.contains("severity: critical") && !rule.contains("about="));
-        let kinds = critical.filter_map(|rule| rule.split_once("{kind=")?.1.split('"').nth(1));
-        assert_eq!(kinds.flat_map(|list| list.split('|')).collect::<BTreeSet<_>>(), CRITICAL.into());
     }
 }

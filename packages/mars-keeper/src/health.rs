@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::jobs::Job;
 
 /// Seconds without a price from a source.
@@ -50,7 +50,7 @@ impl Outages {
         line
     }
 
-    fn alerts(&self, kind: &'static str, max: u64, now: u64) -> Vec<Alert> {
+    fn alerts(&self, kind: AlertKind, max: u64, now: u64) -> Vec<Alert> {
         let alert = |(name, (since, cause)): (&String, &(u64, String))| {
             let age = now.saturating_sub(*since);
             (age > max).then(|| Alert::new(kind, name, format!("no price for {age} s: {cause}")))
@@ -101,19 +101,20 @@ impl Health {
 
     pub fn alerts(&self, now: u64) -> Vec<Alert> {
         let age = |since: u64| now.saturating_sub(since);
-        let silent = self.sources.alerts("source", MAX_SILENCE, now).into_iter();
-        let unpriced = self.prices.alerts("price", MAX_UNPRICED, now);
+        let silent = self.sources.alerts(AlertKind::Source, MAX_SILENCE, now).into_iter();
+        let unpriced = self.prices.alerts(AlertKind::Price, MAX_UNPRICED, now);
         let reports = self.reports.borrow();
         let reports = reports.iter().filter(|(_, time)| age(**time) > MAX_REPORT_AGE);
         let reports = reports.map(|(asset, time)| {
-            Alert::new("report", asset, format!("there has been no report for {} s", age(*time)))
+            Alert::new(AlertKind::Report, asset, format!("there has been no report for {} s", age(*time)))
         });
         let unlisted = self.unlisted.borrow();
-        let unlisted =
-            unlisted.iter().map(|name| Alert::new("role", name, "the oracle does not list this feeder"));
+        let unlisted = unlisted
+            .iter()
+            .map(|name| Alert::new(AlertKind::Role, name, "the oracle does not list this feeder"));
         let failing = self.failing.borrow();
         let failing = failing.iter().filter(|(_, (rounds, _))| *rounds >= MIN_FAILURES);
-        let failing = failing.map(|(job, (_, error))| Alert::new("job", job.to_string(), error));
+        let failing = failing.map(|(job, (_, error))| Alert::new(AlertKind::Job, job.to_string(), error));
         let dangers = self.dangers.borrow().clone().into_iter().chain(self.unguarded.borrow().clone());
         dangers.chain(failing).chain(silent).chain(unpriced).chain(reports).chain(unlisted).collect()
     }
@@ -141,7 +142,10 @@ mod tests {
             assert_eq!(logged.is_some(), now == 100);
         }
         assert_eq!(health.alerts(400), []);
-        assert_eq!(health.alerts(401), [Alert::new("source", "BTC from a", "no price for 301 s: 400 s old")]);
+        assert_eq!(
+            health.alerts(401),
+            [Alert::new(AlertKind::Source, "BTC from a", "no price for 301 s: 400 s old")]
+        );
         health.source("BTC from a".into(), None, 402);
         health.source("BTC from a".into(), Some("down".into()), 403);
         assert_eq!(health.alerts(403), []);
@@ -152,7 +156,10 @@ mod tests {
         let health = Health::default();
         health.report("XMS by mars1a".into(), Some(1_000), 1_010);
         health.role("XMS by mars1a".into(), false);
-        assert_eq!(health.alerts(2_000).iter().map(|alert| alert.kind).collect::<Vec<_>>(), ["role"]);
+        assert_eq!(
+            health.alerts(2_000).iter().map(|alert| alert.kind).collect::<Vec<_>>(),
+            [AlertKind::Role]
+        );
         health.role("XMS by mars1a".into(), true);
         assert_eq!(health.alerts(2_000), []);
     }
@@ -165,6 +172,6 @@ mod tests {
         health.report("BTC by mars1a".into(), None, 1_080);
         assert_eq!(health.alerts(1_091).len(), 2, "also one that was never made");
         assert_eq!(health.alerts(1_090), []);
-        assert_eq!(health.alerts(1_091)[0].kind, "report");
+        assert_eq!(health.alerts(1_091)[0].kind, AlertKind::Report);
     }
 }

@@ -11,7 +11,7 @@ use mars_client::{Error, Result};
 use strum::VariantArray;
 
 use crate::account::Account;
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::config::Config;
 use crate::feed::{self, Round};
 use crate::jobs::Job;
@@ -126,7 +126,8 @@ impl Keeper {
         });
         let health = watcher.send_alerts("jobs", JOB_PERIOD, async || {
             let idle = unconfigured(&shared.config, jobs).into_iter();
-            let idle = idle.map(|(job, error)| Alert::new("job", job.to_string(), error.to_string()));
+            let idle =
+                idle.map(|(job, error)| Alert::new(AlertKind::Job, job.to_string(), error.to_string()));
             Some(idle.chain(shared.health.alerts(node::clock())).collect())
         });
         tokio::join!(
@@ -271,13 +272,17 @@ async fn check_keys(shared: &Shared, accounts: &[Account], guard: Option<&Accoun
             account
                 .check_record(tick.now)
                 .err()
-                .map(|error| Alert::new("spending", address, error.to_string())),
+                .map(|error| Alert::new(AlertKind::Spending, address, error.to_string())),
         );
         alerts.extend(or_unanswered(address, check_balance(shared, address).await));
     }
     if let Some(guard) = guard {
         let found = grant::check(shared, tick, guard).await.map(|verdict| {
-            verdict.err().map(|why| Alert::new("grant", guard.address.as_ref(), why)).into_iter().collect()
+            verdict
+                .err()
+                .map(|why| Alert::new(AlertKind::Grant, guard.address.as_ref(), why))
+                .into_iter()
+                .collect()
         });
         alerts.extend(or_unanswered("grant", found));
         alerts.extend(or_unanswered("routes", routes::unwatched(tick, &shared.routes).await));
@@ -292,5 +297,5 @@ async fn check_balance(shared: &Shared, address: &str) -> Result<Vec<Alert>> {
     let min = shared.max_daily_spend.u128().saturating_mul(MIN_DAYS);
     let is_low = balance.parse().is_ok_and(|balance: u128| balance < min);
     let text = format!("{balance}{denom} will last less than {MIN_DAYS} days");
-    Ok(is_low.then(|| Alert::new("balance", address, text)).into_iter().collect())
+    Ok(is_low.then(|| Alert::new(AlertKind::Balance, address, text)).into_iter().collect())
 }

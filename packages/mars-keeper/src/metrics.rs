@@ -13,6 +13,7 @@ use mars_client::{Error, Result};
 use prometheus::{GaugeVec, IntCounterVec, Opts, Registry, TextEncoder};
 use tokio::net::TcpListener;
 
+use crate::alerts::AlertKind;
 use crate::gauges::{self, Gauge};
 use crate::jobs::Job;
 use crate::node::clock;
@@ -93,8 +94,10 @@ impl Metrics {
             series.remove(alert.as_slice());
         }
         series.extend(now.iter().map(|alert| (alert.to_vec(), "1".into())));
-        let broken =
-            series.keys().filter(|labels| labels.first().is_some_and(|kind| kind == "invariant")).count();
+        let broken = series
+            .keys()
+            .filter(|labels| labels.first().is_some_and(|kind| kind == AlertKind::Invariant.name()))
+            .count();
         samples.entry(gauges::BROKEN_INVARIANTS).or_default().insert(vec![], broken.to_string());
     }
 

@@ -30,7 +30,7 @@ use self::evm::EvmToken;
 use self::mars::Snapshot;
 use self::solana::SolanaToken;
 use self::standing::{Limits, Standing};
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::config::RouteConfig;
 use crate::gauges;
 use crate::metrics::Metrics;
@@ -214,7 +214,7 @@ pub async fn unwatched(tick: Tick<'_>, watched: &[Route]) -> Result<Vec<Alert>> 
     routes.retain(|route| !route.sent.is_zero() && watched.iter().all(|it| it.domain != route.terms.domain));
     let alert = |RouteResponse { terms, .. }| {
         let text = format!("the guard cannot check {}: the file has no such [[route]]", terms.name);
-        Alert::new("route_unwatched", about(terms.domain), text)
+        Alert::new(AlertKind::RouteUnwatched, about(terms.domain), text)
     };
     Ok(routes.into_iter().map(alert).collect())
 }

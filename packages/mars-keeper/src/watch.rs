@@ -22,13 +22,10 @@ use mars_types::Contract;
 pub use self::backing::Backing;
 pub use self::escrows::Escrows;
 pub use self::invariants::violations;
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::metrics::Metrics;
 use crate::tick::Tick;
 use crate::watcher::Scope;
-
-/// What a holder's checks find besides threats.
-const HARMLESS_TO_HOLDERS: [&str; 3] = ["light_proposal", "pause_ending", "transit"];
 
 /// What the checks remember between rounds.
 #[derive(Debug, Default)]
@@ -47,7 +44,7 @@ impl Watch {
         if scope.is_for_holder {
             alerts.extend(pauses::alerts(tick, ["treasury"], metrics).await);
             alerts.extend(or_unanswered("holdings", treasury::unpriced(tick).await));
-            alerts.retain(|alert| !HARMLESS_TO_HOLDERS.contains(&alert.kind));
+            alerts.retain(|alert| alert.kind.rules().concerns_holders);
         } else {
             alerts.extend(self.of_operations(tick, metrics).await);
         }
@@ -94,10 +91,8 @@ impl Watch {
 /// The alerts of a check, or one about its failure. While it fails, its earlier alerts stay open.
 pub fn or_unanswered(about: &str, found: Result<Vec<Alert>>) -> Vec<Alert> {
     match found {
-        Ok(alerts) => {
-            alerts.into_iter().map(|alert| alert.hidden_by(format!("unanswered/{about}"))).collect()
-        }
-        Err(error) => vec![Alert::new("unanswered", about, error.to_string())],
+        Ok(alerts) => alerts.into_iter().map(|alert| alert.hidden_by(AlertKind::Unanswered, about)).collect(),
+        Err(error) => vec![Alert::new(AlertKind::Unanswered, about, error.to_string())],
     }
 }
 

@@ -13,7 +13,7 @@ use mars_client::{Error, Mars, Result};
 use tokio::net::TcpListener;
 use tokio::time::{MissedTickBehavior, interval};
 
-use crate::alerts::{Alert, Incidents, Notice, program};
+use crate::alerts::{Alert, AlertKind, Incidents, Notice, program};
 use crate::config::{Sources, WatchConfig};
 use crate::markets::Markets;
 use crate::metrics::Metrics;
@@ -107,7 +107,7 @@ impl Watcher {
         let watching = self.send_alerts("protocol", WATCH_PERIOD, async || {
             let found = match self.tick().await {
                 Ok(tick) => watch.alerts(tick, &self.scope, &self.metrics).await,
-                Err(error) => vec![Alert::new("node", "chain", error.to_string())],
+                Err(error) => vec![Alert::new(AlertKind::Node, "chain", error.to_string())],
             };
             self.metrics.set(gauges::CHECK_TIME, &[], clock());
             Some(found)
@@ -210,7 +210,7 @@ impl Watcher {
             loop {
                 ticks.tick().await;
                 if let Err(error) = serve(address).await {
-                    failure.replace(vec![Alert::new("metrics", address, error.to_string())]);
+                    failure.replace(vec![Alert::new(AlertKind::Metrics, address, error.to_string())]);
                 }
             }
         };

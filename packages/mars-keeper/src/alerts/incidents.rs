@@ -8,10 +8,8 @@ use mars_client::io::atomic_file;
 use serde::{Deserialize, Serialize};
 
 use super::growth::Growth;
-use super::{Alert, Severity};
-
-const MINUTE: u64 = 60;
-const HOUR: u64 = 3_600;
+use super::kind::WARNING;
+use super::{Alert, AlertKind, Severity};
 
 /// The open alerts of one loop of checks, oldest first.
 #[derive(Debug)]
@@ -37,6 +35,7 @@ struct Incident {
 /// An [`Alert`] as it is stored.
 #[derive(Debug, Deserialize, Serialize)]
 struct Record {
+    /// A name, because the alerts of another release must end too, even if this one lacks their kind.
     kind: String,
     about: String,
     text: String,
@@ -114,7 +113,7 @@ impl Incidents {
             match self
                 .open
                 .iter_mut()
-                .find(|open| open.record.kind == alert.kind && open.record.about == alert.about)
+                .find(|open| open.record.kind == alert.kind.name() && open.record.about == alert.about)
             {
                 Some(open) => {
                     let has_grown =
@@ -168,42 +167,21 @@ impl Incident {
     }
 
     fn due(&self, now: u64) -> Option<Status> {
+        let rules = self.record.kind.parse().map_or(WARNING, AlertKind::rules);
+        let quiet_period = rules.quiet_period + if self.is_inherited { rules.found_after } else { 0 };
         let has_passed = |since: u64, seconds| now.saturating_sub(since) >= seconds;
         match (self.quiet_since, self.sent) {
-            (Some(since), _) if has_passed(since, self.quiet_period()) => Some(Status::Resolved),
+            (Some(since), _) if has_passed(since, quiet_period) => Some(Status::Resolved),
             (_, None) => Some(Status::Firing),
-            (_, Some(sent)) if self.holds && has_passed(sent, self.repeat_period()) => Some(Status::Firing),
+            (_, Some(sent)) if self.holds && has_passed(sent, rules.repeat_period) => Some(Status::Firing),
             _ => None,
-        }
-    }
-
-    /// For how long the condition must be gone, so that one which comes and goes is a single alert.
-    fn quiet_period(&self) -> u64 {
-        match self.record.kind.as_str() {
-            // The chain records their end.
-            "light_proposal" | "pause" | "pause_ending" | "proposal" | "recovery" => 0,
-            // After a restart, their checks need 15 minutes and an hour to find them again.
-            "transit" if self.is_inherited => 25 * MINUTE,
-            "vote" if self.is_inherited => 70 * MINUTE,
-            // Likewise, ten minutes and six hours.
-            "route_burns" | "route_deficit" | "route_unchecked" if self.is_inherited => 20 * MINUTE,
-            "route_surplus" if self.is_inherited => 6 * HOUR + 10 * MINUTE,
-            _ => 10 * MINUTE,
-        }
-    }
-
-    fn repeat_period(&self) -> u64 {
-        match self.record.kind.as_str() {
-            // They stay open for weeks.
-            "light_proposal" | "loan_due" | "loan_health" | "notes" | "proposal" => 24 * HOUR,
-            _ => HOUR,
         }
     }
 }
 
 impl From<Alert> for Record {
     fn from(Alert { kind, about, text, severity, hidden_by, .. }: Alert) -> Self {
-        Self { kind: kind.into(), about, text, severity, hidden_by }
+        Self { kind: kind.to_string(), about, text, severity, hidden_by }
     }
 }
 
@@ -214,7 +192,7 @@ impl Record {
 
     fn is_hidden_by(&self, alert: &Alert) -> bool {
         let is_named = self.hidden_by.iter().any(|name| alert.is_named(name));
-        alert.kind == "node" || (is_named && !alert.not_hiding.contains(&self.about))
+        alert.kind == AlertKind::Node || (is_named && !alert.not_hiding.contains(&self.about))
     }
 
     fn notice(&self, status: Status, chain_id: &str) -> Notice {
@@ -243,12 +221,13 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::alerts::kind::{HOUR, MINUTE};
     use crate::watch::or_unanswered;
 
     const NONE: [&str; 0] = [];
 
-    fn alert(kind: &'static str) -> Alert {
-        Alert::new(kind, "x", "why")
+    fn alert(kind: &str) -> Alert {
+        Alert::new(kind.parse().unwrap(), "x", "why")
     }
 
     /// Runs a round, delivers its notices, and returns their lines of the log.
@@ -275,7 +254,7 @@ mod tests {
     #[test]
     fn an_alert_and_its_end_both_fit_a_pager() {
         let mut incidents = Incidents::new("c");
-        incidents.update(0, Some(&[Alert::new("coverage", "x", "y".repeat(2_000))]));
+        incidents.update(0, Some(&[Alert::new(AlertKind::Coverage, "x", "y".repeat(2_000))]));
         for status in [Status::Firing, Status::Resolved] {
             assert_eq!(incidents.open[0].record.notice(status, "c").text.len(), 1_000);
         }
@@ -316,7 +295,7 @@ mod tests {
         let found = [("a/b", "pause"), ("a", "proposal")]
             .map(|(check, kind)| or_unanswered(check, Ok(vec![alert(kind)])));
         round(incidents, 0, &found.concat());
-        let failed = [Alert::new("unanswered", "a/b", "timeout")];
+        let failed = [Alert::new(AlertKind::Unanswered, "a/b", "timeout")];
         assert_eq!(round(incidents, 1, &failed), ["alert: unanswered a/b: timeout", "resolved: proposal x"]);
         assert_eq!(round(incidents, 2, &[]), ["resolved: pause x"]);
     }
@@ -337,6 +316,17 @@ mod tests {
             notice("resolved", "unpriced x", "this has ended: why", "resolved")
         );
         assert_eq!([61, 62].map(|minute| round(incidents, minute, &[]).len()), [1, 0]);
+    }
+
+    #[test]
+    fn a_stored_alert_of_an_unknown_kind_ends_like_any_other() {
+        let record =
+            |kind| json!({"kind": kind, "about": "x", "text": "why", "severity": "warning", "hidden_by": []});
+        let (file, incidents) = (tempfile::NamedTempFile::new().unwrap(), &mut Incidents::new("c"));
+        fs::write(&file, json!(["retired", "vote"].map(record)).to_string()).unwrap();
+        incidents.restore(file.path()).unwrap();
+        let log = [0, 10, 69, 70].map(|minute| round(incidents, minute, &[]).concat());
+        assert_eq!(log, ["", "resolved: retired x", "", "resolved: vote x"]);
     }
 
     #[test]

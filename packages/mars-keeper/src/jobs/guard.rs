@@ -18,7 +18,7 @@ use serde_json::json;
 
 use self::assets::Guarded;
 use super::combine;
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::guard::{self, CONFIRMATION, Danger};
 use crate::markets::OwnPrice;
 use crate::pool;
@@ -52,8 +52,8 @@ async fn treasury(shared: &Shared, tick: Tick<'_>) -> Result<(Result<Vec<Call>>,
         dangers = guard.confirmed(dangers, tick.now);
     }
     let alert = |Danger { switch, why, .. }: &Danger| match switch {
-        Switch::Asset(asset) => Alert::new("guard", tick.symbol(asset), why),
-        _ => Alert::new("guard", switch.to_string(), why),
+        Switch::Asset(asset) => Alert::new(AlertKind::Guard, tick.symbol(asset), why),
+        _ => Alert::new(AlertKind::Guard, switch.to_string(), why),
     };
     shared.health.dangers.replace(dangers.iter().map(alert).collect());
     let calls =
@@ -101,7 +101,7 @@ fn unguarded(tick: Tick<'_>, assets: &[Guarded], own: &[OwnPrice]) -> Vec<Alert>
         .filter(|asset| own.iter().all(|own| own.asset != **asset))
         .map(|asset| {
             Alert::new(
-                "price",
+                AlertKind::Price,
                 tick.symbol(asset),
                 "the guard cannot check it: the file has no such [[asset]]",
             )

@@ -6,7 +6,7 @@ use mars_client::network::amount::decimal_text;
 
 use super::audit::Verdict;
 use super::error::{Result, RouteError};
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::guard::{FADE, ROUND};
 
 /// Seconds after which a verdict no longer counts.
@@ -112,24 +112,28 @@ impl Standing {
         let verdict = match (self.verdict(now), age(self.judged_at)) {
             (Ok(verdict), _) => verdict,
             (Err(why), age @ MAX_SILENCE..) => {
-                return vec![Alert::new("route_unchecked", about, format!("no verdict for {age} s: {why}"))];
+                return vec![Alert::new(
+                    AlertKind::RouteUnchecked,
+                    about,
+                    format!("no verdict for {age} s: {why}"),
+                )];
             }
             (Err(_), _) => return vec![],
         };
         let alert =
-            |kind, text: String| Alert::new(kind, about, text).hidden_by(format!("route_unchecked/{about}"));
+            |kind, text: String| Alert::new(kind, about, text).hidden_by(AlertKind::RouteUnchecked, about);
         let mut alerts = vec![];
         if self.confirmed_deficit(now).is_some() {
             let size = [(0, self.new_deficit(verdict).into())];
-            let deficit = alert("route_deficit", verdict.to_string()).sized(size.into());
-            alerts.push(deficit.hidden_by(format!("route_burns/{about}")));
+            let deficit = alert(AlertKind::RouteDeficit, verdict.to_string()).sized(size.into());
+            alerts.push(deficit.hidden_by(AlertKind::RouteBurns, about));
         }
         if let Some(why) = verdict.caveat.as_ref().filter(|_| age(self.complete_at) >= MAX_SILENCE) {
-            alerts.push(alert("route_burns", format!("a theft could go unnoticed: {why}")));
+            alerts.push(alert(AlertKind::RouteBurns, format!("a theft could go unnoticed: {why}")));
         }
         if let Some(age @ MAX_SURPLUS_AGE..) = self.surplus_since.map(age) {
             let text = format!("the escrow has exceeded the supply for {} hours: {verdict}", age / 3_600);
-            alerts.push(alert("route_surplus", text));
+            alerts.push(alert(AlertKind::RouteSurplus, text));
         }
         alerts
     }
@@ -175,7 +179,7 @@ mod tests {
             now += 10;
             standing.note(outcome, now);
         }
-        standing.alerts("domain 1", now).iter().map(|alert| alert.kind).collect()
+        standing.alerts("domain 1", now).iter().map(|alert| alert.kind.name()).collect()
     }
 
     #[test]

@@ -8,7 +8,7 @@ use mars_client::protocol::loans::{Lending, OwnLoan, Positions};
 use mars_client::protocol::value::Risk;
 use mars_types::fixed_income::DAY;
 
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::loans::{self, Troubled};
 use crate::tick::Tick;
 
@@ -36,7 +36,7 @@ fn health(OwnLoan { health, .. }: &OwnLoan, about: &str) -> Option<Alert> {
     let unknown = format!("{about}, unknown");
     if health.risk == Risk::Unknown {
         let text = "your collateral has no current price, so the loan's health is unknown";
-        return Some(Alert::new("loan_health", unknown, text));
+        return Some(Alert::new(AlertKind::LoanHealth, unknown, text));
     }
     let ratio = health.health.filter(|_| health.risk != Risk::Safe)?;
     let price =
@@ -48,15 +48,15 @@ fn health(OwnLoan { health, .. }: &OwnLoan, about: &str) -> Option<Alert> {
     );
     let [near, below] = [format!("{about}, health below 1.1"), format!("{about}, health below 1")];
     let alert = match health.risk {
-        Risk::Below => Alert::new("liquidation", below, text),
+        Risk::Below => Alert::new(AlertKind::Liquidation, below, text),
         _ if ratio < MIN_HEALTH => {
-            Alert::new("liquidation", near, text).hidden_by(format!("liquidation/{below}"))
+            Alert::new(AlertKind::Liquidation, near, text).hidden_by(AlertKind::Liquidation, below)
         }
-        _ => Alert::new("loan_health", about, text)
-            .hidden_by(format!("liquidation/{near}"))
-            .hidden_by(format!("liquidation/{below}")),
+        _ => Alert::new(AlertKind::LoanHealth, about, text)
+            .hidden_by(AlertKind::Liquidation, near)
+            .hidden_by(AlertKind::Liquidation, below),
     };
-    Some(alert.hidden_by(format!("loan_health/{unknown}")))
+    Some(alert.hidden_by(AlertKind::LoanHealth, unknown))
 }
 
 fn deadline(OwnLoan { date, loan, .. }: &OwnLoan, about: &str, now: u64) -> Option<Alert> {
@@ -70,14 +70,15 @@ fn deadline(OwnLoan { date, loan, .. }: &OwnLoan, about: &str, now: u64) -> Opti
         ),
     };
     if now >= *date && loan.late_after.is_some() {
-        return Some(Alert::new("liquidation", overdue, text));
+        return Some(Alert::new(AlertKind::Liquidation, overdue, text));
     }
     (date.saturating_sub(now) <= NOTICE)
-        .then(|| Alert::new("loan_due", about, text).hidden_by(format!("liquidation/{overdue}")))
+        .then(|| Alert::new(AlertKind::LoanDue, about, text).hidden_by(AlertKind::Liquidation, overdue))
 }
 
 fn notes(own: &Lending, troubled: &[Troubled]) -> Vec<Alert> {
-    let alert = |what: &str, text| Alert::new("notes", format!("due {}, {what}", day(own.date)), text);
+    let alert =
+        |what: &str, text| Alert::new(AlertKind::Notes, format!("due {}, {what}", day(own.date)), text);
     let mut alerts = vec![];
     if !own.lost.is_zero() {
         let [lost, payout] = [decimal_text(own.lost, 6), decimal_text(own.payout, 2)];

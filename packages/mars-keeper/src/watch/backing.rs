@@ -5,7 +5,7 @@ use mars_client::Result;
 use mars_client::network::amount::find_asset;
 use mars_types::treasury::Level;
 
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::config::{AssetConfig, Sources};
 use crate::health::Health;
 use crate::jobs::guard::assets::{self, Guarded};
@@ -52,11 +52,11 @@ impl<'a> Backing<'a> {
             match market.zip(counted_price(tick, asset).await?) {
                 Some((market, counted)) => alerts.extend(fall(&name, asset.entry.level, market, counted)),
                 // An outage is announced once it has lasted.
-                None => alerts.push(Alert::new("price", name, "").silent()),
+                None => alerts.push(Alert::new(AlertKind::Price, name, "").silent()),
             }
         }
         // One silent source among several needs no action.
-        alerts.extend(self.health.alerts(clock()).into_iter().filter(|alert| alert.kind == "price"));
+        alerts.extend(self.health.alerts(clock()).into_iter().filter(|alert| alert.kind == AlertKind::Price));
         Ok(alerts)
     }
 
@@ -73,7 +73,7 @@ impl<'a> Backing<'a> {
             } else {
                 let text =
                     "it backs USDM, but its price is not checked, because the network file does not list it";
-                alerts.push(Alert::new("price", name, text));
+                alerts.push(Alert::new(AlertKind::Price, name, text));
             }
         }
         (configs, alerts)
@@ -105,9 +105,9 @@ fn fall(name: &str, level: Level, market: Decimal, counted: Decimal) -> Option<A
     let text = format!(
         "{name} backs USDM and should be worth {counted} USD, but trades at {market}; see marsd query treasury solvency"
     );
-    let alert = Alert::new("backing", about(step), text).hidden_by(format!("price/{name}"));
+    let alert = Alert::new(AlertKind::Backing, about(step), text).hidden_by(AlertKind::Price, name);
     let worse = STEPS.into_iter().filter(|worse| *worse < step);
-    Some(worse.map(|step| format!("backing/{}", about(step))).fold(alert, Alert::hidden_by))
+    Some(worse.fold(alert, |alert, step| alert.hidden_by(AlertKind::Backing, about(step))))
 }
 
 #[cfg(test)]

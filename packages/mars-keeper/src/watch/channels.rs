@@ -9,7 +9,7 @@ use mars_types::bridge::PortResponse;
 use mars_types::treasury::AssetsResponse;
 
 use super::or_unanswered;
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::metrics::Metrics;
 use crate::tick::Tick;
 use crate::{foreign, gauges};
@@ -66,7 +66,7 @@ impl Channels {
             Vec::from_iter(seconds.map(|seconds| {
                 let text =
                     format!("a transfer over {id} has been pending for {seconds} s; is a relayer running?");
-                Alert::new("transit", id, text)
+                Alert::new(AlertKind::Transit, id, text)
             }))
         });
         [or_unanswered(id, client), or_unanswered(id, stuck)].concat()
@@ -102,7 +102,7 @@ fn expiry(client: &Client, now: u64) -> Option<Alert> {
             format!("{client} is {}: only chain governance can recover it", status.to_lowercase())
         }
     };
-    Some(Alert::new("client", id, text))
+    Some(Alert::new(AlertKind::Client, id, text))
 }
 
 #[cfg(test)]
@@ -158,7 +158,7 @@ mod tests {
                     .await
                     .unwrap();
                 assert_eq!(
-                    found.iter().any(|it| it.kind == "transit" && it.about == channel),
+                    found.iter().any(|it| it.kind == AlertKind::Transit && it.about == channel),
                     is_stuck,
                     "{found:?}"
                 );

@@ -4,7 +4,7 @@ use cosmwasm_std::Decimal;
 use mars_client::Result;
 use mars_client::network::GasPrice;
 
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::tick::Tick;
 
 /// From this multiple of the network file's gas price, the chain counts as congested.
@@ -25,7 +25,7 @@ pub async fn alerts(tick: Tick<'_>) -> Result<Vec<Alert>> {
         return Ok(vec![]);
     }
     let text = format!("the chain is congested: {}; low bids may expire", signs.join(", and "));
-    Ok(vec![Alert::new("congestion", "chain", text)])
+    Ok(vec![Alert::new(AlertKind::Congestion, "chain", text)])
 }
 
 fn surge(quote: Decimal, GasPrice { amount, denom }: &GasPrice) -> Option<String> {

@@ -12,7 +12,7 @@ use futures_util::future::{join, join_all};
 use mars_client::Result;
 use mars_client::interchain::escrow::{self, Probe, Unchecked};
 
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::gauges;
 use crate::metrics::Metrics;
 use crate::tick::Tick;
@@ -88,7 +88,7 @@ impl Escrows {
             let (symbol, before) = (voucher.symbol.as_str(), earlier.get(&voucher.base).copied());
             // No alert ends without a verdict.
             let alert =
-                |kind, text| Alert::new(kind, symbol, text).hidden_by(format!("escrow_unchecked/{symbol}"));
+                |kind, text| Alert::new(kind, symbol, text).hidden_by(AlertKind::EscrowUnchecked, symbol);
             if let Ok(verdict) = &verdict {
                 metrics.set(gauges::ESCROW_VERDICT_TIME, &[symbol], now);
                 shortfalls.push((symbol, verdict.figures.shortfall()));
@@ -96,7 +96,8 @@ impl Escrows {
             let (standing, text) = match verdict {
                 Ok(verdict) if verdict.figures.shortfall().is_zero() => (Standing::Sound, "covered".into()),
                 Ok(verdict) => {
-                    alerts.push(alert("escrow", verdict.describe(voucher)).sized(verdict.shortfalls));
+                    alerts
+                        .push(alert(AlertKind::Escrow, verdict.describe(voucher)).sized(verdict.shortfalls));
                     (Standing::Unsound, "short".into())
                 }
                 Err(why) => {
@@ -105,7 +106,7 @@ impl Escrows {
                         && now.saturating_sub(since) >= MAX_UNCHECKED
                         && !matches!(why, Unchecked::Unsupported);
                     let text = format!("not checked: {why}");
-                    let warning = alert("escrow_unchecked", text.clone());
+                    let warning = alert(AlertKind::EscrowUnchecked, text.clone());
                     alerts.push(if is_due { warning } else { warning.silent() });
                     (Standing::Unchecked { since }, text)
                 }
@@ -151,12 +152,13 @@ impl Probes {
             Ok(Some(freeze)) => {
                 // Each node's first refusal is news, so that one node's false alarm does not delay another's true one.
                 let sizes = refusals.into_iter().map(|(place, refuses)| (place, u8::from(refuses).into()));
-                let alert = Alert::new("escrow_frozen", symbol, freeze.to_string()).sized(sizes.collect());
+                let alert =
+                    Alert::new(AlertKind::EscrowFrozen, symbol, freeze.to_string()).sized(sizes.collect());
                 // It does not end without a verdict.
                 (
                     Standing::Unsound,
                     "frozen".into(),
-                    Some(alert.hidden_by(format!("freeze_unchecked/{symbol}"))),
+                    Some(alert.hidden_by(AlertKind::FreezeUnchecked, symbol)),
                 )
             }
             Err(why) => {
@@ -165,7 +167,7 @@ impl Probes {
                     && now.saturating_sub(since) >= MAX_UNCHECKED
                     && (self.have_worked || is_of_the_transfer(&why));
                 let text = format!("not checked: {why}");
-                let warning = Alert::new("freeze_unchecked", symbol, text.clone());
+                let warning = Alert::new(AlertKind::FreezeUnchecked, symbol, text.clone());
                 (Standing::Unchecked { since }, text, Some(if is_due { warning } else { warning.silent() }))
             }
         };

@@ -5,7 +5,7 @@ use mars_client::protocol::invariants::{self, Audit};
 use mars_types::Invariant;
 
 use super::{contracts, or_unanswered};
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::gauges;
 use crate::metrics::Metrics;
 use crate::tick::Tick;
@@ -28,13 +28,14 @@ fn alerts(contract: &str, audit: Result<Audit>) -> Vec<Alert> {
     let found = audit.map(|Audit { invariants, gap }| {
         let broken = invariants.iter().filter(|law| !law.holds).map(|law| {
             let text = format!("{} {} {} does not hold", law.left, law.relation, law.right);
-            Alert::new("invariant", about(law), text)
+            Alert::new(AlertKind::Invariant, about(law), text)
         });
         let partial = gap.map(|gap| {
             let text = format!("only partly checked: {}; not checked: {gap}", gap.scope());
             let decided = invariants.iter().filter(|law| !gap.weakens(&law.name)).map(about);
             // An earlier failure of the check itself must be able to end too.
-            let alert = Alert::new("unanswered", &check, text).not_hiding(decided.chain([check.clone()]));
+            let alert =
+                Alert::new(AlertKind::Unanswered, &check, text).not_hiding(decided.chain([check.clone()]));
             if gap.is_expected() { alert.silent() } else { alert }
         });
         broken.chain(partial).collect()

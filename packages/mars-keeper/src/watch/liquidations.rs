@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use mars_client::Result;
 
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::metrics::Metrics;
 use crate::tick::Tick;
 use crate::{gauges, loans};
@@ -47,7 +47,9 @@ impl Liquidations {
         let text = |count| format!("nobody has liquidated {count} of these loans for over {MAX_TROUBLE} s");
         counts
             .into_iter()
-            .map(|(about, count)| Alert::new("loan", about, text(count)).hidden_by("unpriced"))
+            .map(|(about, count)| {
+                Alert::new(AlertKind::Loan, about, text(count)).hidden_by_any(AlertKind::Unpriced)
+            })
             .collect()
     }
 }

@@ -4,7 +4,7 @@ use mars_client::io::moment::utc;
 use mars_client::protocol::pauses;
 
 use super::or_unanswered;
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::gauges;
 use crate::metrics::Metrics;
 use crate::tick::Tick;
@@ -23,11 +23,11 @@ pub async fn alerts(
             let mut found = vec![];
             for entry in entries.into_iter().filter(|entry| entry.paused) {
                 let about = format!("{contract} {}", entry.switch);
-                found.push(Alert::new("pause", &about, "it is paused"));
+                found.push(Alert::new(AlertKind::Pause, &about, "it is paused"));
                 let Some(until) = entry.state.pause.and_then(|pause| pause.until) else { continue };
                 if until.saturating_sub(tick.now) <= NOTICE {
                     found.push(Alert::new(
-                        "pause_ending",
+                        AlertKind::PauseEnding,
                         &about,
                         format!("the pause ends at {}", utc(until)),
                     ));

@@ -7,7 +7,7 @@ use mars_types::oracle::SourceEntry;
 use mars_types::treasury::AssetsResponse;
 
 use super::or_unanswered;
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::metrics::Metrics;
 use crate::tick::Tick;
 use crate::{feed, gauges, loans};
@@ -85,17 +85,17 @@ impl State {
 
     fn alerts(&self) -> Vec<Alert> {
         let unpriced =
-            self.missing.as_ref().map(|why| ("unpriced", format!("the oracle has no price: {why}")));
+            self.missing.as_ref().map(|why| (AlertKind::Unpriced, format!("the oracle has no price: {why}")));
         let held = self.is_held.then(|| {
             (
-                "speed_limit",
+                AlertKind::SpeedLimit,
                 "the speed limit holds the price back; check that the reported move is real".into(),
             )
         });
         let feeders = self.feeders.filter(|feeders| feeders.are_too_few()).map(
             |Feeders { listed, counted, needed }| {
                 (
-                    "feeders",
+                    AlertKind::Feeders,
                     format!("{counted} of {listed} feeders have a valid report, and a price needs {needed}"),
                 )
             },

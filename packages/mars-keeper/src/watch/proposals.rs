@@ -9,7 +9,7 @@ use mars_client::io::moment::utc;
 use mars_types::governance::{ProposalSummary, Status};
 
 use super::health_checks::{HealthChecks, PATIENCE, warning};
-use crate::alerts::{Alert, quoted};
+use crate::alerts::{Alert, AlertKind, quoted};
 use crate::gauges;
 use crate::jobs::vote;
 use crate::metrics::Metrics;
@@ -68,7 +68,7 @@ impl Proposals {
         let is_overdue =
             |vote: &String| now.saturating_sub(*self.uncast.entry(vote.clone()).or_insert(now)) >= MAX_UNCAST;
         let text = "nobody has cast it for an hour; anyone can, with marsd tx delegator vote";
-        due.into_iter().filter(is_overdue).map(|vote| Alert::new("vote", vote, text)).collect()
+        due.into_iter().filter(is_overdue).map(|vote| Alert::new(AlertKind::Vote, vote, text)).collect()
     }
 }
 
@@ -86,7 +86,8 @@ fn notice(summary: &ProposalSummary, now: u64) -> Option<Alert> {
         (Status::Queued | Status::Ready, Some(eta)) => format!("can be executed from {}", utc(*eta)),
         _ => return None,
     };
-    let (kind, weight) = if *heavy { ("proposal", "heavy") } else { ("light_proposal", "light") };
+    let (kind, weight) =
+        if *heavy { (AlertKind::Proposal, "heavy") } else { (AlertKind::LightProposal, "light") };
     let text = format!(
         "a {weight} proposal {next}; see marsd query gov proposal {proposal}; try it on a copy with marsd \
          query gov rehearse {proposal}; its author calls it {}",
@@ -132,7 +133,7 @@ fn chain_notice(proposal: &Proposal, health_check: &HealthCheck, prefix: &str) -
          it; {health_check}; see {prefix}chaind query gov proposal {id}; its messages: {messages}; its author \
          calls it {title}"
     );
-    Alert::new("proposal", format!("{id} of the chain"), text).critical()
+    Alert::new(AlertKind::Proposal, format!("{id} of the chain"), text).critical()
 }
 
 #[cfg(test)]
@@ -159,7 +160,8 @@ mod tests {
     #[test]
     fn a_light_proposal_is_a_warning_of_its_own_kind() {
         for status in ["pending", "active", "succeeded", "queued", "ready"] {
-            for (heavy, kind, start) in [(false, "light_proposal", "a light"), (true, "proposal", "a heavy")]
+            for (heavy, kind, start) in
+                [(false, AlertKind::LightProposal, "a light"), (true, AlertKind::Proposal, "a heavy")]
             {
                 let alert = notice(&ProposalSummary { heavy, ..light(7, status) }, 0).unwrap();
                 assert_eq!((alert.kind, alert.severity), (kind, Severity::Warning));

@@ -10,7 +10,7 @@ use mars_types::oracle::AcceptedMedian;
 use mars_types::treasury::{AssetsResponse, Level};
 
 use super::or_unanswered;
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::feed;
 use crate::spikes::{Spike, Spikes};
 use crate::tick::Tick;
@@ -41,7 +41,7 @@ impl Reports {
         let skipped = last.max(latest.saturating_sub(MAX_BLOCKS));
         if skipped > last {
             let text = format!("the watcher fell behind, and skipped blocks {} to {skipped}", last + 1);
-            alerts.push(Alert::new("unanswered", "old price reports", text));
+            alerts.push(Alert::new(AlertKind::Unanswered, "old price reports", text));
         }
         for height in skipped.saturating_add(1)..=latest {
             for (asset, median) in
@@ -55,7 +55,7 @@ impl Reports {
                     let text = format!(
                         "its feeders moved the price from {before} to {peak} USD, and back to {after} in block {height}"
                     );
-                    Alert::new("spike", name, text)
+                    Alert::new(AlertKind::Spike, name, text)
                 }));
             }
             self.height = Some(height);

@@ -9,7 +9,7 @@ use mars_types::treasury::{
     CapTerm, EpochResponse, RECOVERY_CLOCK, RecoveryCause, RecoveryResponse, SolvencyResponse,
 };
 
-use crate::alerts::Alert;
+use crate::alerts::{Alert, AlertKind};
 use crate::gauges;
 use crate::metrics::Metrics;
 use crate::tick::Tick;
@@ -30,9 +30,10 @@ pub async fn coverage(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
         // Each step is a new alert, so that a lasting small gap cannot hide a real fall.
         let step = STEPS.into_iter().find(|percent| bps.u128() < percent * 100).unwrap_or(100);
         let text = format!("the treasury's assets cover {}% of the USDM", decimal_text(bps, 2));
-        let alert = Alert::new("coverage", format!("below {step}%"), text).hidden_by("unpriced");
+        let alert = Alert::new(AlertKind::Coverage, format!("below {step}%"), text)
+            .hidden_by_any(AlertKind::Unpriced);
         let worse = STEPS.into_iter().filter(|percent| *percent < step);
-        worse.map(|percent| format!("coverage/below {percent}%")).fold(alert, Alert::hidden_by)
+        worse.fold(alert, |alert, percent| alert.hidden_by(AlertKind::Coverage, format!("below {percent}%")))
     });
     Ok(short.into_iter().collect())
 }
@@ -41,7 +42,7 @@ pub async fn coverage(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
 pub async fn unpriced(tick: Tick<'_>) -> Result<Vec<Alert>> {
     let SolvencyResponse { unpriced, .. } = tick.treasury().solvency().await?;
     let text = "the oracle has no price for this part of the backing, so the coverage of USDM is unknown";
-    Ok(unpriced.iter().map(|asset| Alert::new("unpriced", tick.symbol(asset), text)).collect())
+    Ok(unpriced.iter().map(|asset| Alert::new(AlertKind::Unpriced, tick.symbol(asset), text)).collect())
 }
 
 pub async fn recovery(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
@@ -58,14 +59,14 @@ pub async fn recovery(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
     metrics.replace(gauges::TIMER_END, ends.clone());
     let timers = ends.map(|(cause, end)| {
         Alert::new(
-            "recovery_timer",
+            AlertKind::RecoveryTimer,
             cause.to_string(),
             format!("if this lasts, recovery can start at {}", utc(end)),
         )
     });
     let running = running.map(|recovery| {
         Alert::new(
-            "recovery",
+            AlertKind::Recovery,
             "treasury",
             format!("in recovery since {} for {}", utc(recovery.since), recovery.cause),
         )
@@ -84,7 +85,7 @@ pub async fn redemptions(tick: Tick<'_>) -> Result<Vec<Alert>> {
         let used = bucket.capacity.saturating_sub(bucket.level);
         (used > bucket.level).then(|| {
             let [used, size] = [used, bucket.capacity].map(|amount| decimal_text(amount, 6));
-            Alert::new("redemptions", "daily budget", format!("{used} of {size} {symbol} are used"))
+            Alert::new(AlertKind::Redemptions, "daily budget", format!("{used} of {size} {symbol} are used"))
         })
     });
     Ok(alert.into_iter().collect())
@@ -93,7 +94,7 @@ pub async fn redemptions(tick: Tick<'_>) -> Result<Vec<Alert>> {
 pub async fn queue(tick: Tick<'_>, standstill: &mut Standstill) -> Result<Vec<Alert>> {
     let waiting = Waiting::query(tick.chain(), tick.contract("treasury")?).await?;
     let neglect = standstill.observe(waiting.as_ref(), tick.now);
-    Ok(neglect.map(|text| Alert::new("queue", "treasury", text)).into_iter().collect())
+    Ok(neglect.map(|text| Alert::new(AlertKind::Queue, "treasury", text)).into_iter().collect())
 }
 
 pub async fn mint_limits(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
@@ -106,8 +107,8 @@ pub async fn mint_limits(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>
     let full = limits.into_iter().filter(|(_, room, size)| *room <= size.mul_floor(MIN_ROOM));
     let alerts = full.map(|(name, room, size)| {
         let [room, size] = [room, size].map(|usdm| decimal_text(usdm, 6));
-        Alert::new("mint_limit", name, format!("only {room} of {size} USDM can still be minted"))
-            .hidden_by("unpriced/XMS")
+        Alert::new(AlertKind::MintLimit, name, format!("only {room} of {size} USDM can still be minted"))
+            .hidden_by(AlertKind::Unpriced, "XMS")
     });
     Ok(alerts.collect())
 }
