@@ -5,7 +5,8 @@ use std::os::unix::fs::MetadataExt;
 
 use cosmwasm_std::Decimal;
 use futures_util::future::join_all;
-use mars_client::chain::Chain;
+use futures_util::{join, try_join};
+use mars_client::chain::{Chain, together};
 use mars_client::io::http;
 use mars_client::network::GasPrice;
 use mars_client::network::amount::find_asset;
@@ -40,55 +41,64 @@ pub async fn check(
     accounts: &[(&str, &Account)],
     guard: Option<&Account>,
 ) -> Result<Vec<Finding>> {
-    let mut found = nodes(shared).await;
-    let tick = shared.tick().await?;
-    let contracts: Vec<_> =
-        tick.network().mars.contracts.iter().map(|(name, it)| (name.as_str(), it.address.as_str())).collect();
-    found.extend(
-        older::unsupported(tick.chain(), &contracts).await?.map(|problem| finding("versions", Err(problem))),
-    );
-    found.extend(duplicates(shared));
-    found.extend(markets(shared, tick).await?);
-    found.push(gas_price(shared).await?);
-    let denom = &shared.config.chain.max_gas_price.denom;
-    found.extend(shared.config.watch.alert.first().map(|program| alert_program(program)));
-    for (role, account) in accounts {
-        let address: &str = account.address.as_ref();
-        if let Err(error) = account.check_record(tick.now) {
-            found.push(finding(format!("fees of {address}"), Err(error.to_string())));
-        }
-        let amount = tick.chain().balance(address, denom).await?.amount;
-        let balance =
-            if amount == "0" { Err(format!("it has no {denom}")) } else { Ok(format!("{amount}{denom}")) };
-        found.push(finding(format!("{role} {address}"), balance));
-    }
+    let (mut found, tick) = join!(nodes(shared), shared.tick());
+    let tick = tick?;
     let of_role = |wanted: &'static str| {
-        accounts
-            .iter()
-            .filter(move |(role, _)| *role == wanted)
-            .map(|(_, account)| AsRef::<str>::as_ref(&account.address))
+        let accounts = accounts.iter().filter(move |(role, _)| *role == wanted);
+        accounts.map(|(_, account)| AsRef::<str>::as_ref(&account.address))
     };
-    if let Some(guard) = guard {
-        found.push(finding("role of the guardian", grant::check(shared, tick, guard).await?));
-        found.extend(unguarded_pegs(shared, tick).await?);
-        let unwatched = routes::unwatched(tick, &shared.routes).await?;
-        found.extend(
-            unwatched.into_iter().map(|alert| finding(format!("guard of {}", alert.about), Err(alert.text))),
-        );
-    }
-    for (limits, payer) in shared.peg.iter().zip(of_role("key")) {
-        let pool = peg::pool(tick, limits).await.map(|pool| format!("pool {pool}"));
-        found.push(finding("pool of peg", pool.map_err(|error| error.to_string())));
-        let balance = tick.balance(payer, &limits.coin.asset).await?;
-        let funds = match mars_math::value_floor(balance, mars_math::PRICE_ONE, limits.coin.decimals) {
-            Ok(value) if value >= limits.min_trade => Ok("enough for peg.min_trade".into()),
-            _ => Err(format!("{payer} has too little of peg.coin for peg.min_trade")),
-        };
-        found.push(finding("funds of peg", funds));
-    }
-    found.extend(assets(shared, tick, &of_role("feeder").collect::<Vec<_>>()).await?);
+    let feeders = Vec::from_iter(of_role("feeder"));
+    let (versions, markets, gas_price, keys, guard, peg, assets) = try_join!(
+        versions(tick),
+        markets(shared, tick),
+        gas_price(shared),
+        together(accounts.iter().map(|(role, account)| key(shared, tick, role, account))),
+        together(guard.map(|guard| Box::pin(guardian(shared, tick, guard)))),
+        together(shared.peg.iter().zip(of_role("key")).map(|(limits, payer)| peg(tick, limits, payer))),
+        assets(shared, tick, &feeders),
+    )?;
+    found.extend(versions.into_iter().chain(duplicates(shared)).chain(markets).chain([gas_price]));
+    found.extend(shared.config.watch.alert.first().map(|program| alert_program(program)));
+    found.extend([keys, guard, peg].into_iter().flatten().flatten().chain(assets));
     found.extend(join_all(shared.routes.iter().map(|route| escrow(shared, route))).await);
     Ok(found)
+}
+
+async fn versions(tick: Tick<'_>) -> Result<Option<Finding>> {
+    let contracts: Vec<_> =
+        tick.network().mars.contracts.iter().map(|(name, it)| (name.as_str(), it.address.as_str())).collect();
+    Ok(older::unsupported(tick.chain(), &contracts).await?.map(|problem| finding("versions", Err(problem))))
+}
+
+async fn key(shared: &Shared, tick: Tick<'_>, role: &str, account: &Account) -> Result<Vec<Finding>> {
+    let (address, denom): (&str, _) = (account.address.as_ref(), &shared.config.chain.max_gas_price.denom);
+    let record = account.check_record(tick.now).err();
+    let record = record.map(|error| finding(format!("fees of {address}"), Err(error.to_string())));
+    let amount = tick.chain().balance(address, denom).await?.amount;
+    let balance =
+        if amount == "0" { Err(format!("it has no {denom}")) } else { Ok(format!("{amount}{denom}")) };
+    Ok(record.into_iter().chain([finding(format!("{role} {address}"), balance)]).collect())
+}
+
+async fn guardian(shared: &Shared, tick: Tick<'_>, guard: &Account) -> Result<Vec<Finding>> {
+    let (role, pegs, routes) = try_join!(
+        grant::check(shared, tick, guard),
+        unguarded_pegs(shared, tick),
+        routes::unwatched(tick, &shared.routes)
+    )?;
+    let routes =
+        routes.into_iter().map(|alert| finding(format!("guard of {}", alert.about), Err(alert.text)));
+    Ok([finding("role of the guardian", role)].into_iter().chain(pegs).chain(routes).collect())
+}
+
+async fn peg(tick: Tick<'_>, limits: &peg::Limits, payer: &str) -> Result<Vec<Finding>> {
+    let (pool, balance) = join!(peg::pool(tick, limits), tick.balance(payer, &limits.coin.asset));
+    let pool = pool.map(|pool| format!("pool {pool}")).map_err(|error| error.to_string());
+    let funds = match mars_math::value_floor(balance?, mars_math::PRICE_ONE, limits.coin.decimals) {
+        Ok(value) if value >= limits.min_trade => Ok("enough for peg.min_trade".into()),
+        _ => Err(format!("{payer} has too little of peg.coin for peg.min_trade")),
+    };
+    Ok(vec![finding("pool of peg", pool), finding("funds of peg", funds)])
 }
 
 async fn escrow(shared: &Shared, route: &Route) -> Finding {
@@ -182,18 +192,17 @@ fn duplicates(shared: &Shared) -> Vec<Finding> {
 async fn markets(shared: &Shared, tick: Tick<'_>) -> Result<Vec<Finding>> {
     shared.markets.forget().await;
     let (assets, currencies) = shared.markets.sample().await;
-    let mut found: Vec<Finding> = currencies.iter().flat_map(|sample| market(sample, None)).collect();
-    for sample in &assets {
-        let asset = find_asset(&sample.market.name, &shared.watcher.mars.network().assets)?.into();
-        let oracle = match tick.oracle().inspect(asset).await {
-            Ok(inspected) => inspected.price.map(|price| price.median),
+    let compare = async |sample: &Sample<'_>| {
+        let asset = find_asset(&sample.market.name, &tick.network().assets)?.into();
+        match tick.oracle().inspect(asset).await {
+            Ok(inspected) => Ok(market(sample, inspected.price.map(|price| price.median))),
             // The oracle does not know the asset.
-            Err(Error::Rejected(_)) => None,
-            Err(error) => return Err(error),
-        };
-        found.extend(market(sample, oracle));
-    }
-    Ok(found)
+            Err(Error::Rejected(_)) => Ok(market(sample, None)),
+            Err(error) => Err(error),
+        }
+    };
+    let compared = together(assets.iter().map(compare)).await?;
+    Ok(currencies.iter().map(|sample| market(sample, None)).chain(compared).flatten().collect())
 }
 
 fn market(sample: &Sample<'_>, oracle: Option<Decimal>) -> Vec<Finding> {

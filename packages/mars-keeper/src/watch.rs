@@ -15,6 +15,8 @@ mod proposals;
 mod reports;
 mod treasury;
 
+use futures_util::FutureExt;
+use futures_util::future::{LocalBoxFuture, join_all, ready};
 use mars_client::Result;
 use mars_client::protocol::queue::Standstill;
 use mars_types::Contract;
@@ -56,36 +58,53 @@ impl Watch {
 
     /// The backing of USDM, and those who could take it.
     async fn of_usdm(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Vec<Alert> {
-        let mut alerts = or_unanswered("recovery", treasury::recovery(tick, metrics).await);
-        alerts.extend(or_unanswered("coverage", treasury::coverage(tick, metrics).await));
-        alerts.extend(or_unanswered("foreign coins", self.channels.foreign_coins(tick, metrics).await));
-        if tick.has("governance") {
-            alerts.extend(or_unanswered("proposals", self.proposals.of_dao(tick, metrics).await));
-        }
-        if tick.has("bond") {
-            alerts.extend(or_unanswered("chain proposals", self.proposals.of_chain(tick).await));
-        }
-        alerts
+        let Self { channels, proposals, .. } = self;
+        let governance = async {
+            let of_dao = if_deployed(tick, "governance", "proposals", proposals.of_dao(tick, metrics)).await;
+            [of_dao, if_deployed(tick, "bond", "chain proposals", proposals.of_chain(tick)).await].concat()
+        };
+        let checks = [
+            check("recovery", treasury::recovery(tick, metrics)),
+            check("coverage", treasury::coverage(tick, metrics)),
+            check("foreign coins", channels.foreign_coins(tick, metrics)),
+            governance.boxed_local(),
+        ];
+        join_all(checks).await.concat()
     }
 
     /// What feeders, keepers and the guardian must look after.
     async fn of_operations(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Vec<Alert> {
-        let mut alerts = or_unanswered("congestion", congestion::alerts(tick).await);
-        alerts.extend(or_unanswered("prices", prices::alerts(tick, metrics).await));
-        alerts.extend(self.reports.alerts(tick).await);
-        alerts.extend(pauses::alerts(tick, contracts(tick), metrics).await);
-        alerts.extend(or_unanswered("mint limits", treasury::mint_limits(tick, metrics).await));
-        alerts.extend(or_unanswered("redemptions", treasury::redemptions(tick).await));
-        alerts.extend(or_unanswered("queue", treasury::queue(tick, &mut self.queue).await));
-        alerts.extend(or_unanswered("loans", self.liquidations.alerts(tick, metrics).await));
-        if tick.has("bridge") {
-            alerts.extend(or_unanswered("bridge", self.channels.bridge(tick, metrics).await));
-        }
-        if tick.has("bond") {
-            alerts.extend(or_unanswered("votes", self.proposals.votes(tick, metrics).await));
-        }
-        alerts
+        let Self { liquidations, proposals, reports, channels, queue } = self;
+        let checks = [
+            check("congestion", congestion::alerts(tick)),
+            check("prices", prices::alerts(tick, metrics)),
+            reports.alerts(tick).boxed_local(),
+            pauses::alerts(tick, contracts(tick), metrics).boxed_local(),
+            check("mint limits", treasury::mint_limits(tick, metrics)),
+            check("redemptions", treasury::redemptions(tick)),
+            check("queue", treasury::queue(tick, queue)),
+            check("loans", liquidations.alerts(tick, metrics)),
+            if_deployed(tick, "bridge", "bridge", channels.bridge(tick, metrics)),
+            if_deployed(tick, "bond", "votes", proposals.votes(tick, metrics)),
+        ];
+        join_all(checks).await.concat()
     }
+}
+
+/// A check that can run beside others.
+type Check<'a> = LocalBoxFuture<'a, Vec<Alert>>;
+
+fn check<'a>(about: &'a str, found: impl Future<Output = Result<Vec<Alert>>> + 'a) -> Check<'a> {
+    found.map(move |found| or_unanswered(about, found)).boxed_local()
+}
+
+fn if_deployed<'a>(
+    tick: Tick<'_>,
+    contract: &str,
+    about: &'a str,
+    found: impl Future<Output = Result<Vec<Alert>>> + 'a,
+) -> Check<'a> {
+    if tick.has(contract) { check(about, found) } else { ready(vec![]).boxed_local() }
 }
 
 /// The alerts of a check, or one about its failure. While it fails, its earlier alerts stay open.

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use futures_util::{join, try_join};
 use mars_client::Result;
 use mars_client::interchain::ibc::{Client, Hop};
 use mars_types::Asset;
@@ -28,8 +29,7 @@ pub struct Channels {
 impl Channels {
     /// Checks the channels that have a lane. Anyone can open others.
     pub async fn bridge(&mut self, tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-        let PortResponse { port_id } = tick.bridge().port().await?;
-        let lanes = tick.bridge().lanes().await?;
+        let (PortResponse { port_id }, lanes) = try_join!(tick.bridge().port(), tick.bridge().lanes())?;
         let channels: BTreeSet<String> = lanes.lanes.into_iter().map(|lane| lane.channel).collect();
         let mut alerts = vec![];
         for channel_id in channels {
@@ -59,9 +59,9 @@ impl Channels {
 
     async fn channel(&mut self, tick: Tick<'_>, metrics: &Metrics, hop: &Hop) -> Vec<Alert> {
         let id = &hop.channel_id;
-        let client =
-            tick.chain().ibc_client_of(hop).await.map(|client| check_client(&client, tick.now, metrics));
-        let stuck = tick.chain().ibc_oldest_in_flight(hop).await.map(|oldest| {
+        let (client, oldest) = join!(tick.chain().ibc_client_of(hop), tick.chain().ibc_oldest_in_flight(hop));
+        let client = client.map(|client| check_client(&client, tick.now, metrics));
+        let stuck = oldest.map(|oldest| {
             let seconds = self.transit(id, oldest, tick.now).filter(|seconds| *seconds > MAX_TRANSIT);
             Vec::from_iter(seconds.map(|seconds| {
                 let text =

@@ -13,6 +13,7 @@ use crate::tick::Tick;
 /// Returns an alert for each invariant that does not hold.
 pub async fn violations(tick: Tick<'_>, metrics: &Metrics) -> Vec<Alert> {
     let (mut found, mut complete) = (vec![], vec![]);
+    // One at a time, because a node can need seconds for each, and price reports must not wait behind them all.
     for contract in contracts(tick) {
         let audit = invariants::audit(tick.mars, contract).await;
         complete.push((contract, u8::from(audit.as_ref().is_ok_and(|audit| audit.gap.is_none()))));

@@ -1,5 +1,6 @@
 //! Running pauses, and those that are about to end.
 
+use futures_util::future::join_all;
 use mars_client::io::moment::utc;
 use mars_client::protocol::pauses;
 
@@ -18,8 +19,10 @@ pub async fn alerts(
     metrics: &Metrics,
 ) -> Vec<Alert> {
     let (mut alerts, mut ends) = (vec![], vec![]);
-    for contract in contracts {
-        let found = pauses::watched(tick.mars, contract).await.map(|entries| {
+    let contracts = Vec::from_iter(contracts);
+    let switches = join_all(contracts.iter().map(|contract| pauses::watched(tick.mars, contract))).await;
+    for (contract, entries) in contracts.into_iter().zip(switches) {
+        let found = entries.map(|entries| {
             let mut found = vec![];
             for entry in entries.into_iter().filter(|entry| entry.paused) {
                 let about = format!("{contract} {}", entry.switch);

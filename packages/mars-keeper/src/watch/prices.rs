@@ -1,6 +1,8 @@
 //! The oracle's prices, whoever reports them.
 
 use cosmwasm_std::Addr;
+use futures_util::future::join_all;
+use futures_util::try_join;
 use mars_client::Result;
 use mars_types::Asset;
 use mars_types::oracle::SourceEntry;
@@ -40,15 +42,16 @@ impl Feeders {
 }
 
 pub async fn alerts(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
-    let sources = feed::sources(tick).await?.sources;
+    let (sources, needed) = try_join!(feed::sources(tick), needed(tick))?;
+    let queried = join_all(needed.iter().map(|asset| State::query(tick, asset, &sources.sources))).await;
     let (mut alerts, mut states) = (vec![], vec![]);
-    for asset in needed(tick).await? {
-        let found = State::query(tick, &asset, &sources).await.map(|state| {
+    for (asset, state) in needed.iter().zip(queried) {
+        let found = state.map(|state| {
             let found = state.alerts();
             states.push(state);
             found
         });
-        alerts.extend(or_unanswered(&format!("price of {}", tick.symbol(&asset)), found));
+        alerts.extend(or_unanswered(&format!("price of {}", tick.symbol(asset)), found));
     }
     metrics.replace(gauges::PRICED, states.iter().map(|it| (&it.name, u8::from(it.missing.is_none()))));
     metrics.replace(gauges::HELD, states.iter().map(|it| (&it.name, u8::from(it.is_held))));
@@ -59,10 +62,11 @@ pub async fn alerts(tick: Tick<'_>, metrics: &Metrics) -> Result<Vec<Alert>> {
 
 /// XMS, the assets that the treasury accepts or holds, and those that secure a debt.
 async fn needed(tick: Tick<'_>) -> Result<Vec<Asset>> {
-    let AssetsResponse { assets } = tick.treasury().assets().await?;
+    let (AssetsResponse { assets }, collateral) =
+        try_join!(tick.treasury().assets(), loans::securing_debt(tick))?;
     let mut needed = vec![Asset::Cw20(Addr::unchecked(tick.contract("xms")?))];
     needed.extend(assets.into_iter().filter(|it| it.listed || !it.held.is_zero()).map(|it| it.asset));
-    needed.extend(loans::securing_debt(tick).await?);
+    needed.extend(collateral);
     needed.sort_by_key(Asset::key);
     needed.dedup();
     Ok(needed)

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use futures_util::{StreamExt, stream, try_join};
 use mars_client::Result;
 use mars_client::chain::BlockResults;
+use mars_client::chain::together;
 use mars_types::Asset;
 use mars_types::events::{Feed, TypedEvent};
 use mars_types::oracle::AcceptedMedian;
@@ -17,6 +19,8 @@ use crate::tick::Tick;
 
 /// The most blocks to read in one round, so that catching up cannot hold up the other checks for long.
 const MAX_BLOCKS: u64 = 600;
+/// Few, because the results of a full block take megabytes.
+const PARALLEL_BLOCKS: usize = 5;
 
 #[derive(Debug, Default)]
 pub struct Reports {
@@ -36,17 +40,17 @@ impl Reports {
 
     async fn read(&mut self, tick: Tick<'_>, alerts: &mut Vec<Alert>) -> Result<()> {
         let Some(last) = self.height else { return self.start(tick).await };
-        let latest = tick.chain().status().await?.height;
-        let AssetsResponse { assets } = tick.treasury().assets().await?;
+        let (status, AssetsResponse { assets }) = try_join!(tick.chain().status(), tick.treasury().assets())?;
+        let latest = status.height;
         let skipped = last.max(latest.saturating_sub(MAX_BLOCKS));
         if skipped > last {
             let text = format!("the watcher fell behind, and skipped blocks {} to {skipped}", last + 1);
             alerts.push(Alert::new(AlertKind::Unanswered, "old price reports", text));
         }
-        for height in skipped.saturating_add(1)..=latest {
-            for (asset, median) in
-                medians(&tick.chain().block_results(height).await?, tick.contract("oracle")?)
-            {
+        let read = async |height| (height, tick.chain().block_results(height).await);
+        let mut blocks = stream::iter(skipped.saturating_add(1)..=latest).map(read).buffered(PARALLEL_BLOCKS);
+        while let Some((height, results)) = blocks.next().await {
+            for (asset, median) in medians(&results?, tick.contract("oracle")?) {
                 let is_stable =
                     assets.iter().any(|entry| entry.asset == asset && entry.level == Level::Stable);
                 let name = tick.symbol(&asset);
@@ -65,8 +69,11 @@ impl Reports {
 
     /// Begins with the current medians, because the very next report can be false.
     async fn start(&mut self, tick: Tick<'_>) -> Result<()> {
-        for entry in feed::sources(tick).await?.sources {
-            if let Some(median) = tick.oracle().feeds(entry.asset.clone().into()).await?.last_median {
+        let sources = feed::sources(tick).await?.sources;
+        let feeds =
+            together(sources.iter().map(|entry| tick.oracle().feeds(entry.asset.clone().into()))).await?;
+        for (entry, feeds) in sources.into_iter().zip(feeds) {
+            if let Some(median) = feeds.last_median {
                 self.medians.entry(entry.asset).or_default().see(median.price, median.time, false);
             }
         }
