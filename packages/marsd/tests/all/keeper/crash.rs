@@ -1,7 +1,9 @@
 //! The keeper in a crash that hits many loans at once.
 
+mod counts;
 mod nightly;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
 use std::sync::Arc;
@@ -17,6 +19,7 @@ use mars_types::AssetUnchecked;
 use prost::Message;
 use serde_json::{Value, json};
 
+use self::counts::{Counts, counting};
 use super::service::Service;
 use crate::bench::{Home, MINTER, text};
 use crate::production::bad_days::as_dao;
@@ -114,13 +117,6 @@ impl Crash {
         self.dates.iter().map(debt).sum::<u128>() / 1_000_000
     }
 
-    fn queries(&self) -> u64 {
-        let metrics = self.chain.metrics();
-        let counts =
-            metrics.lines().filter(|it| it.starts_with("chain_requests_total") && it.contains("abci_query"));
-        counts.map(|line| line.rsplit(' ').next().unwrap().parse::<u64>().unwrap()).sum()
-    }
-
     /// The reasons of the transactions that a keeper command lists.
     fn calls(&self, command: &str) -> Vec<String> {
         let calls = self.mars.run(&format!("keeper {command}"));
@@ -136,8 +132,25 @@ impl Crash {
             }
             Some(reply)
         });
-        let output = self.mars.home.run(&["keeper", "once", "liquidate", "--node", &node]).output().unwrap();
+        self.liquidate_at(&node)
+    }
+
+    fn liquidate_counting(&self) -> Counts {
+        let (node, counts) = counting(&self.chain.rpc);
+        let (code, log) = self.liquidate_at(&node);
+        assert_eq!(code, 0, "{log}");
+        counts()
+    }
+
+    fn liquidate_at(&self, node: &str) -> (i32, String) {
+        let output = self.mars.home.run(&["keeper", "once", "liquidate", "--node", node]).output().unwrap();
         (output.status.code().unwrap(), text(&output.stderr))
+    }
+
+    /// Neither the pool nor the treasury pays enough for BTC any more.
+    fn lose_the_buyers(&self) {
+        self.mars.run("tx swap sell 3BTC USDC --max-impact 50 --from minter");
+        as_dao(&self.mars, "treasury", &json!({"update_asset": {"asset": {"native": "sats"}, "cap": "0"}}));
     }
 }
 
@@ -159,6 +172,8 @@ fn a_crash_is_cleared_in_batches() {
     crash.fall();
     for scenario in [
         the_loans_are_read_once,
+        sales_that_cannot_pay_are_not_quoted,
+        a_loan_that_is_lost_after_its_early_quote_costs_no_fee,
         the_worst_loan_is_first_and_a_small_balance_is_enough,
         loans_that_always_fail_do_not_block_the_others,
         a_rival_must_take_a_loan_of_each_transaction,
@@ -181,16 +196,38 @@ fn the_loans_are_read_once(crash: &Crash) {
     let [planned] = &crash.calls("plan")[..] else { panic!("one batch") };
     assert!(planned.starts_with("40 loans against BTC") && planned.ends_with("is sold"), "{planned}");
 
-    let (pages, before) = (Arc::new(AtomicUsize::new(0)), crash.queries());
-    let counted = pages.clone();
-    let (code, log) = crash.liquidate_through(move |query, _| {
-        counted.fetch_add(query.contains(r#"{"loans":"#).into(), Ordering::Relaxed);
-    });
-    let queries = crash.queries() - before;
-    assert_eq!((code, crash.debt()), (0, SOUND), "{log}");
+    let counts = crash.liquidate_counting();
+    assert_eq!(crash.debt(), SOUND);
     // Each maturity has one page of loans, and an empty one.
-    assert_eq!(pages.load(Ordering::Relaxed), 4);
-    assert!(queries < 4 * 42, "{queries} queries");
+    assert_eq!((counts.pages_of_loans, counts.loan_quotes), (4, 42), "{counts:?}");
+    // The first simulation shows that the keeper is paid, which adds a conversion to the messages.
+    assert!(counts.transactions == 2 && counts.simulations <= 4, "{counts:?}");
+    assert!(counts.sale_quotes <= 6 && counts.requests <= 50, "{counts:?}");
+}
+
+fn sales_that_cannot_pay_are_not_quoted(crash: &Crash) {
+    crash.keeper("keeper", 10_000, 5_000, "");
+    crash.lose_the_buyers();
+    let counts = crash.liquidate_counting();
+    assert_eq!(crash.debt(), SOUND);
+    // For each batch, the treasury refuses the whole and the smallest part.
+    assert_eq!((counts.transactions, counts.sale_quotes), (2, 4), "{counts:?}");
+}
+
+fn a_loan_that_is_lost_after_its_early_quote_costs_no_fee(crash: &Crash) {
+    let Crash { mars, .. } = crash;
+    crash.keeper("keeper", 10_000, 5_000, "");
+    mars.run("dev automine off");
+    let (node, counts) = counting(&crash.chain.rpc);
+    let keeper = Service::start(&mars.home, &["keeper", "run", "liquidate", "--node", &node]);
+    keeper.until("the quotes of the second batch", || (counts().loan_quotes == 42).then_some(()));
+    let (date, large) = (crash.date_of(LARGE), borrower(LARGE));
+    mars.run(&format!("tx notes liquidate {date} BTC 600USDM --borrower {large} --from minter --no-wait"));
+    mars.run("dev mine");
+    mars.run("dev automine on");
+    keeper.until("the liquidations", || (crash.debt() == SOUND).then_some(()));
+    let log = keeper.log();
+    assert!(log.contains("would reject it: healthy") && !log.contains("failed in block"), "{log}");
 }
 
 fn the_worst_loan_is_first_and_a_small_balance_is_enough(crash: &Crash) {
@@ -230,19 +267,20 @@ fn loans_that_always_fail_do_not_block_the_others(crash: &Crash) {
 fn a_rival_must_take_a_loan_of_each_transaction(crash: &Crash) {
     crash.keeper("keeper", 10_000, 5_000, "");
     crash.mars.run("tx token send staker 1200USDM --from minter");
-    let (rival, mut races, mut hook) = (Sender::new(&crash.mars, "staker"), 0..6, None);
-    let (most_at_once, mut at_once) = (Arc::new(AtomicUsize::new(0)), 0);
-    let most = most_at_once.clone();
-    let (code, log) = crash.liquidate_through(move |query, _| {
+    let (rival, mut races) = (Sender::new(&crash.mars, "staker"), 0..6);
+    let (most_at_once, mut at_once) = (Arc::new(AtomicUsize::new(0)), BTreeSet::new());
+    let (most, mut passed) = (most_at_once.clone(), BTreeMap::new());
+    let (code, log) = crash.liquidate_through(move |query, response| {
         if query.contains("simulate_liquidate") {
-            at_once = 0;
-        } else if let Some((_, rest)) = query.split_once(r#""msg":""#) {
-            hook = rest.split('"').next().map(String::from);
-        // A signer's last query before it broadcasts is a simulated payment of this denom.
-        } else if query.contains("nothing") {
-            at_once += 1;
-            most.fetch_max(at_once, Ordering::Relaxed);
-            if let Some(msg) = hook.take().filter(|_| races.next().is_some()) {
+            at_once.clear();
+        } else if let Some(msg) = query.split(r#""msg":""#).nth(1).and_then(|rest| rest.split('"').next()) {
+            at_once.insert(msg.to_string());
+            most.fetch_max(at_once.len(), Ordering::Relaxed);
+            // The keeper may simulate a transaction again, and must not notice the rival there either.
+            if let Some(earlier) = passed.get(msg) {
+                response.clone_from(earlier);
+            } else if races.next().is_some() {
+                passed.insert(msg.to_string(), response.clone());
                 let usdm = rival.network.mars.other["coins"]["usdm"].as_str().unwrap();
                 let coins = vec![Coin { denom: usdm.into(), amount: "200000000".into() }];
                 let send = json!({"send": {"contract": rival.contract("fixed-income"), "amount": "200000000", "msg": msg}});
@@ -328,9 +366,7 @@ fn batches_shrink_to_the_gas_that_the_chain_allows(crash: &Crash) {
 
 fn a_key_that_holds_the_collateral_stops_when_it_is_empty(crash: &Crash) {
     crash.keeper("keeper", 1_150, 5_000, "");
-    // The pool would pay more than the oracle's price.
-    crash.mars.run("tx swap sell 3BTC USDC --max-impact 50 --from minter");
-    as_dao(&crash.mars, "treasury", &json!({"update_asset": {"asset": {"native": "sats"}, "cap": "0"}}));
+    crash.lose_the_buyers();
     let before = crash.debt();
     let (code, log) = crash.liquidate_through(|_, _| {});
     assert_eq!((code, before - crash.debt()), (3, 150 + 9 * 105), "{log}");
