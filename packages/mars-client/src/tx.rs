@@ -785,17 +785,6 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn lock_is_exclusive() {
-        let folder = tempfile::tempdir().unwrap();
-        let file = folder.path().join("locks/mars-local-1-mars1a");
-        let first = lock(&file).await.unwrap();
-        let waiting = tokio::time::timeout(Duration::from_millis(60), lock(&file)).await;
-        assert!(waiting.is_err(), "the lock is held");
-        drop(first);
-        lock(&file).await.unwrap();
-    }
-
-    #[tokio::test]
     async fn only_a_sequence_mismatch_is_corrected() {
         let signer = signer();
         *signer.account.lock().await =

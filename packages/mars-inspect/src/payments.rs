@@ -52,7 +52,7 @@ impl Execution {
             return Ok(Self {
                 txhash: tx.txhash,
                 height: tx.height,
-                time: mars.chain().time_of(tx.height).await.ok(),
+                time: mars.chain().kept_block_times(&[tx.height].into(), drop).await?.into_values().next(),
                 payments,
             });
         }

@@ -151,6 +151,9 @@ impl Account {
         let estimate = async {
             let signer = self.signer(chain)?;
             let mut tx = coins.fund(&signer, self.granter.as_ref(), call.messages.clone(), lookup).await?;
+            if !call.reward.is_zero() && self.granter.is_none() {
+                coins.expect_usdm(&signer, &mut tx).await?;
+            }
             let price = self.bid.price(chain.market_gas_price(&self.bid.listed.denom).await?);
             coins.follow_up(&signer, &mut tx, &self.options(AUTO, price)).await?;
             self.offer(chain, tx.messages).await

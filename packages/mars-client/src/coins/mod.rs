@@ -231,6 +231,19 @@ impl<'a> Coins<'a> {
         Ok(Prepared { messages, spending, awaits_follow_up })
     }
 
+    /// For messages that are known to pay the signer USDM: adds the conversion that [`Coins::follow_up`] would add only
+    /// after a simulation, and at the cost of another.
+    pub async fn expect_usdm(self, signer: &Signer, tx: &mut Prepared) -> Result<()> {
+        let (own, usdm) = (signer.address().as_ref(), self.network.contract("usdm").ok());
+        if let Some(pair) = usdm.and_then(|usdm| self.pair(&AssetUnchecked::cw20(&usdm.address)))
+            && tx.awaits_follow_up
+            && self.converts_for(signer.chain(), own, Lookup::Balances).await?
+        {
+            payouts::convert(pair, own, &mut tx.messages)?;
+        }
+        Ok(())
+    }
+
     /// The second half, which finds the payees. With the options of the real transaction and a
     /// [remembering](Chain::remembering) client, its simulation serves for the gas too.
     pub async fn follow_up(self, signer: &Signer, tx: &mut Prepared, options: &TxOptions) -> Result<()> {

@@ -34,7 +34,7 @@ pub async fn follow_up(
     let converts_own = coins.converts_for(chain, own, Lookup::Balances).await?;
     for pair in coins.pairs().filter(|_| converts_own) {
         if payees(pair, &events).any(|payee| payee == own) {
-            messages.push(pair.lock(own, None)?);
+            convert(pair, own, messages)?;
         }
     }
     let pays_fees = |pair: &Pair| coins.network.fees.fee_tokens.iter().any(|fee| fee.denom == pair.denom);
@@ -47,6 +47,15 @@ pub async fn follow_up(
         }
         let others = payees(pair, &events).filter(|payee| *payee != own && is_key_address(payee));
         top_up(coins, signer, options, pair, others.take(MAX_PAYEES).collect(), messages).await?;
+    }
+    Ok(())
+}
+
+/// Makes the messages end by turning all tokens of the signer into coins.
+pub fn convert(pair: Pair<'_>, own: &str, messages: &mut Vec<Any>) -> Result<()> {
+    let lock = pair.lock(own, None)?;
+    if messages.last() != Some(&lock) {
+        messages.push(lock);
     }
     Ok(())
 }

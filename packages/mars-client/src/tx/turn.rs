@@ -39,3 +39,21 @@ impl Turn {
         let _ = self.0.set_len(0).and_then(|()| write!(self.0, "{next_sequence}"));
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn one_turn_follows_another_and_learns_its_sequence() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("locks/mars-local-1-mars1a");
+        for (previous, next) in [(None, 100), (Some(100), 7), (Some(7), 8)] {
+            let turn = Turn::wait(&file).await.unwrap();
+            let waiting = tokio::time::timeout(3 * POLL_INTERVAL, Turn::wait(&file)).await;
+            assert!(waiting.is_err(), "the lock is held");
+            assert_eq!(turn.next_sequence(), previous);
+            turn.end(next);
+        }
+    }
+}

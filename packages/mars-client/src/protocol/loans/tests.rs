@@ -19,25 +19,16 @@ pub(super) fn maturity(date: u64) -> Value {
 
 /// The maturity's only loan owes 10,000 USDM, and its collateral of 0.1 BTC is worth 6,000.
 fn with_insolvent_loan(reserve: &'static str) -> Mars {
-    let pages = std::sync::Mutex::new(std::collections::BTreeSet::new());
     mock::mars(move |_, query| {
-        // Every other page of a list is its end.
-        let page = |entry: Value| {
-            let mut open = pages.lock().unwrap();
-            if open.remove(query) {
-                json!([])
-            } else {
-                open.insert(query.to_string()).then(|| json!([entry])).unwrap()
-            }
-        };
         Some(match query {
             "observe" => json!({"time": 1, "height": 1, "pools": []}),
             "simulate_lend" => {
                 json!({"receipt": {"notes": "100", "cost": "100", "fee": "0", "yearly": "0", "rate": "0"}})
             }
-            "dates" => json!({"dates": page(maturity(DATE)), "can_open": []}),
-            "loans" => json!({"loans": page(json!({"asset": {"native": "sats"}, "borrower": "mars1b",
-                "loan": {"collateral": "10000000", "debt": DEBT}, "due": DEBT}))}),
+            "date" => maturity(DATE),
+            "dates" => json!({"dates": [maturity(DATE)], "can_open": []}),
+            "loans" => json!({"loans": [{"asset": {"native": "sats"}, "borrower": "mars1b",
+                "loan": {"collateral": "10000000", "debt": DEBT}, "due": DEBT}]}),
             "inspect" => json!({"asset": {"native": "sats"}, "path": [], "verdicts": [],
                 "price": {"band": {"low": "60000", "high": "60000"}, "median": "60000", "age": 0}}),
             "reserve" => {

@@ -200,8 +200,7 @@ fn the_loans_are_read_once(crash: &Crash) {
     assert_eq!(crash.debt(), SOUND);
     // Each maturity has one page of loans, and an empty one.
     assert_eq!((counts.pages_of_loans, counts.loan_quotes), (4, 42), "{counts:?}");
-    // The first simulation shows that the keeper is paid, which adds a conversion to the messages.
-    assert!(counts.transactions == 2 && counts.simulations <= 4, "{counts:?}");
+    assert_eq!((counts.transactions, counts.simulations), (2, 2), "{counts:?}");
     assert!(counts.sale_quotes <= 6 && counts.requests <= 50, "{counts:?}");
 }
 

@@ -16,6 +16,6 @@ fn the_most_loans_of_the_launch_fit_into_the_limits_of_its_proxy() {
     println!("{counts:?}");
     assert_eq!(crash.debt(), 0);
     let Counts { requests, loan_quotes, sale_quotes, simulations, transactions, .. } = counts;
-    assert!(transactions <= 75 && simulations <= 160, "{counts:?}");
+    assert!(transactions <= 75 && simulations <= 85, "{counts:?}");
     assert!(requests <= 1_800 && loan_quotes <= 2_750 && sale_quotes <= 600, "{counts:?}");
 }
