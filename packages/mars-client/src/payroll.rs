@@ -26,6 +26,8 @@ use crate::{Any, Error, Mars, Result};
 pub const DAYS: u64 = 90;
 /// The attributes that name a payer. A token's transfer through a grant has only the second.
 const PAYERS: [&str; 2] = ["message.sender", "wasm.from"];
+/// How often the end of a search is repeated, because one address can stand for several nodes.
+const SECOND_LOOKS: usize = 4;
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// An account's successful transactions of the last [`DAYS`] days.
@@ -76,14 +78,29 @@ impl History {
             (oldest > 1 && oldest_time > since).then_some(Notice::PayrollsPruned { since: oldest_time });
         let mut history = Self { notice, payees: Some(BTreeSet::new()), ..Self::default() };
         let conditions = PAYERS.map(|key| format!("{key}='{payer}'"));
-        let mut scans = conditions.each_ref().map(|condition| Scan::new(chain, condition, first..=newest));
+        let mut scans = Vec::from_iter(conditions.iter().map(|it| Scan::new(chain, it, first..=newest)));
+        let ends = history.add_all(mars, payer, &mut scans).await?;
+        // A node that lags finds nothing in the newest blocks, and does not say so.
+        let tails = conditions.iter().zip(ends).flat_map(|(condition, end)| {
+            (0..SECOND_LOOKS).map(move |_| Scan::new(chain, condition, end.max(first)..=newest))
+        });
+        history.add_all(mars, payer, &mut Vec::from_iter(tails)).await?;
+        Ok(history)
+    }
+
+    /// Returns the block after the last result of each scan.
+    async fn add_all(&mut self, mars: &Mars, payer: &str, scans: &mut [Scan<'_>]) -> Result<Vec<u64>> {
+        let mut ends = vec![0; scans.len()];
         while scans.iter().any(|scan| !scan.left.is_empty()) {
             let found = together(scans.iter_mut().map(Scan::next_txs)).await?;
-            for tx in found.iter().flatten().filter(|tx| tx.code == 0) {
-                history.add(mars.network(), payer, tx)?;
+            for (end, txs) in ends.iter_mut().zip(found) {
+                *end = txs.iter().map(|tx| tx.height.saturating_add(1)).fold(*end, u64::max);
+                for tx in txs.iter().filter(|tx| tx.code == 0) {
+                    self.add(mars.network(), payer, tx)?;
+                }
             }
         }
-        Ok(history)
+        Ok(ends)
     }
 
     /// Any contract can emit an event that names the payer, so only signatures and messages decide.

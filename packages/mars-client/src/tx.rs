@@ -417,10 +417,9 @@ impl Signer {
             Estimate { gas_used: Some(simulation.gas_used), gas_limit, fee: options.fee.for_gas(gas_limit)? };
         // Messages that need the coins of the fee would fail in a block, and cost it.
         let body = body(messages, &options.note, 0);
-        if let (FeeChoice::AtPrice(_), [fee], None) =
-            (&options.fee, estimate.fee.as_slice(), &self.fee_granter)
+        if let (FeeChoice::AtPrice(_), [fee]) = (&options.fee, estimate.fee.as_slice())
             && String::from_utf8_lossy(&body).contains(&fee.denom)
-            && !(self.account(account).await?.is_unencumbered && self.affords(fee, &simulation).await?)
+            && !self.affords(self.account(account).await?, fee, &simulation).await?
             && let Err(Error::Rejected(refused)) =
                 self.simulate_at(account, body, self.fee(&estimate), report).await
             && refused.is_of_a_message()
@@ -450,7 +449,10 @@ impl Signer {
     }
 
     /// Whether the sender's balance certainly pays both the fee and the simulated messages.
-    async fn affords(&self, fee: &Coin, simulation: &Simulation) -> Result<bool> {
+    async fn affords(&self, at: AccountState, fee: &Coin, simulation: &Simulation) -> Result<bool> {
+        if !at.is_unencumbered || self.fee_granter.is_some() {
+            return Ok(false);
+        }
         let balance = self.chain.balance(self.address.as_ref(), &fee.denom).await?;
         let [balance, fee_amount] = [&balance, fee].map(|coin| coin.amount.parse::<u128>().ok());
         let left = balance.zip(fee_amount).and_then(|(balance, fee)| balance.checked_sub(fee));

@@ -13,8 +13,6 @@ use crate::{Error, Result};
 
 /// JSON-RPC's error code for unknown methods.
 pub const METHOD_NOT_FOUND: i64 = -32_601;
-/// Its code for a request that a server does not take in this form.
-const INVALID_REQUEST: i64 = -32_600;
 /// Error codes with which providers throttle inside a response.
 const RATE_LIMITED: [i64; 2] = [-32_005, 429];
 /// Enough for the largest block of CometBFT.
@@ -212,12 +210,14 @@ impl Reply {
                 _ => Ok(None),
             };
         };
+        // A gateway can refuse a batch by giving each of its calls the same error.
+        let first = responses.first().and_then(|it| it.get("error")).filter(|error| error.is_object());
+        if first.is_some() && responses.iter().all(|it| it.get("error") == first) {
+            return Ok(None);
+        }
         let attempts = (0..calls).map(|id| {
             let response = responses.iter_mut().find(|it| it.get("id").is_some_and(|its| *its == id))?;
-            match result_of(self.status, response.take()) {
-                Err(RpcError::Refused { code: INVALID_REQUEST, .. }) => None,
-                response => Some(self.judge(response)),
-            }
+            Some(self.judge(result_of(self.status, response.take())))
         });
         Ok(attempts.collect())
     }

@@ -137,6 +137,9 @@ impl Context {
     pub fn open(&self, key: &KeyInfo) -> Result<Key> {
         let keyring = self.keyring()?;
         let passphrase = self.passphrase(&keyring)?;
+        if passphrase.is_some() && std::env::var_os(PASSPHRASE).is_none() {
+            self.chain().forget();
+        }
         Ok(keyring.open(&key.name, passphrase.as_deref())?)
     }
 

@@ -128,8 +128,11 @@ fn a_payment_that_needs_the_coins_of_its_fee_is_refused_before_it_costs_that_fee
     let mars = Protocol { home };
     mars.run("keys add newcomer");
     mars.run("tx bank send newcomer 1MARS --from minter");
-    let error = mars.home.error(6, &["tx", "bank", "send", "trader", "0.9999MARS", "--from", "newcomer"]);
-    assert!(error["message"].as_str().unwrap().contains("insufficient funds"), "{error}");
+    for granter in [&[][..], &["--fee-granter", "newcomer"]] {
+        let send = ["tx", "bank", "send", "trader", "0.9999MARS", "--from", "newcomer"];
+        let error = mars.home.error(6, &[&send, granter].concat());
+        assert!(error["message"].as_str().unwrap().contains("insufficient funds"), "{error}");
+    }
     assert_eq!(units(&mars.run("query bank balance newcomer MARS")["balance"]["amount"]), 1_000_000);
 }
 

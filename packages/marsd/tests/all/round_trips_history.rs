@@ -63,7 +63,7 @@ fn an_accounts_transactions_are_read_together() {
     }
     mars.run("dev automine on");
     mars.run("tx bank send trader 1USDC --note June --from minter");
-    Traffic::of(&chain.rpc, 6, |far| {
+    Traffic::of(&chain.rpc, 7, |far| {
         let far = Mars::new(Chain::new(far).unwrap().remembering(), mars.network());
         let history = Runtime::new().unwrap().block_on(History::read(&far, MINTER, MINTER)).unwrap();
         assert!(history.require_new("june").is_err() && history.payees.unwrap().contains(&payee()));

@@ -130,13 +130,15 @@ struct Attempts<'a> {
 
 impl Attempts<'_> {
     /// An address that has never worked is probably wrong, and fails at once.
-    fn may_repeat(&self) -> bool {
-        let is_temporary = |fault: &Fault| match fault.kind {
-            FaultKind::Throttled | FaultKind::Lost => true,
-            FaultKind::Offline | FaultKind::Garbled => self.node.has_responded(),
-            FaultKind::Denied => false,
-        };
-        self.faults < MAX_FAULTS && self.last_fault.as_ref().is_none_or(is_temporary)
+    fn may_repeat(&self, start: Instant) -> bool {
+        let (kind, responded) = (self.last_fault.as_ref().map(|fault| fault.kind), self.node.last_response());
+        match kind {
+            // While the node serves other calls, this one only waits for its turn.
+            Some(FaultKind::Throttled) if responded > Some(start) => true,
+            Some(FaultKind::Offline | FaultKind::Garbled) if responded.is_none() => false,
+            Some(FaultKind::Denied) => false,
+            _ => self.faults < MAX_FAULTS,
+        }
     }
 }
 
@@ -201,7 +203,7 @@ impl Transport {
         let mut looks = self.others.len() + EXTRA_LOOKS;
         let (mut last, mut lagged, mut maybe_received) = (None, Duration::ZERO, false);
         loop {
-            let open = all.iter_mut().filter(|at| at.may_repeat() && at.node.rest() < left());
+            let open = all.iter_mut().filter(|at| at.may_repeat(start) && at.node.rest() < left());
             let Some(at) = open.min_by_key(|at| at.node.rank(at.made)) else { break };
             let delay = at.last_fault.take().map(|it| backoff(at.faults + 1, MAX_BACKOFF) * it.jitter / 100);
             pause(at.node.rest().max(delay.unwrap_or_default())).await;
@@ -209,14 +211,18 @@ impl Transport {
             let limit = FIRST_TIMEOUT.saturating_mul(3u32.saturating_pow(at.faults)).min(left());
             let attempt = at.node.call(&call, limit).await;
             call.may_share = false;
+            // Its batch may have been too slow, or more than a gateway takes. But a client that is throttled first waits,
+            // instead of sending more requests.
+            let is_first_throttle = |fault: &Fault| fault.kind == FaultKind::Throttled && at.faults == 0;
+            if call.travel == Travel::Batched
+                && attempt.as_ref().map_or_else(|fault| !is_first_throttle(fault), Result::is_err)
+            {
+                call.travel = Travel::Alone;
+            }
             let response = match attempt {
                 Ok(response) => response,
                 Err(fault) => {
                     maybe_received |= matches!(fault.kind, FaultKind::Lost | FaultKind::Garbled);
-                    // Its batch may have been too slow or too large, or a gateway may fail at one of the other calls.
-                    if maybe_received && call.travel == Travel::Batched {
-                        call.travel = Travel::Alone;
-                    }
                     at.faults += 1;
                     at.last_fault = Some(fault);
                     if maybe_received && !call.repeat_if_lost {

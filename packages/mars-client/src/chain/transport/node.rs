@@ -49,7 +49,8 @@ pub(super) struct Node {
 struct State {
     /// None unless its last probe succeeded.
     height: Option<u64>,
-    has_responded: bool,
+    /// When it last did.
+    responded: Option<Instant>,
     failed: Option<Instant>,
     rests_until: Option<Instant>,
 }
@@ -70,8 +71,8 @@ impl Node {
         locked(&self.state).height
     }
 
-    pub fn has_responded(&self) -> bool {
-        locked(&self.state).has_responded
+    pub fn last_response(&self) -> Option<Instant> {
+        locked(&self.state).responded
     }
 
     /// What is left of its `Retry-After`.
@@ -139,7 +140,7 @@ impl Node {
         };
         let (mut state, now) = (locked(&self.state), Instant::now());
         match &response {
-            Ok(_) => state.has_responded = true,
+            Ok(_) => state.responded = Some(now),
             Err(Fault { retry_after: Some(rest), .. }) => state.rests_until = Some(now + MAX_REST.min(*rest)),
             Err(_) => state.failed = Some(now),
         }

@@ -144,6 +144,23 @@ async fn a_throttled_batch_does_not_become_a_request_for_each_call() {
 }
 
 #[tokio::test]
+async fn a_gateway_that_never_passes_a_whole_batch_gets_its_calls_alone() {
+    for (status, refused, code) in [(429, 0, 0), (200, 8, -32_000), (200, 1, -32_603), (200, 1, -32_005)] {
+        let node = Node::behind(move |calls, mut responses| {
+            if calls.len() == 1 {
+                return pass(responses);
+            }
+            for response in responses.iter_mut().take(refused) {
+                *response =
+                    json!({"id": response["id"], "error": {"code": code, "message": "not in a batch"}});
+            }
+            (status, json!(responses).to_string())
+        });
+        node.assert_echoes(8).await;
+    }
+}
+
+#[tokio::test]
 async fn an_error_belongs_to_its_own_call() {
     let node = Node::behind(|calls, mut responses| {
         for (call, response) in calls.iter().rev().zip(&mut responses) {

@@ -144,6 +144,22 @@ fn a_payroll_waits_for_a_pending_transaction_and_then_checks_its_name() {
 }
 
 #[test]
+fn a_name_is_found_although_a_lagging_node_answers_the_first_searches() {
+    let (mars, chain) = company();
+    mars.run(&pay(&mars, &[1], "--note June --from minter"));
+    let mut lagging = 0..4;
+    let node = proxy::start(&chain.rpc, move |call, mut reply| {
+        let is_scan = call["params"]["query"].as_str().is_some_and(|query| query.contains("tx.height>="));
+        if is_scan && lagging.next().is_some() {
+            reply["result"] = json!({"txs": [], "total_count": "0"});
+        }
+        Some(reply)
+    });
+    assert_refused(&mars, 6, &pay(&mars, &[1], &format!("--note June --from minter --node {node}")), "June");
+    chain.stop();
+}
+
+#[test]
 fn a_node_that_lacks_history_gives_a_notice_and_one_that_fails_an_error() {
     let (mars, chain) = company();
     let through = |edit: fn(&Value, Value) -> Value| {
