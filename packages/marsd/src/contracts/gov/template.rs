@@ -151,8 +151,7 @@ async fn for_guarded_contracts(context: &Context) -> Outcome {
 /// Leaves out the contracts that have this guardian already, so a second run covers those that did not fit.
 async fn with_guardian(context: &Context, address: &str) -> Outcome {
     let (network, now) = (context.network_file()?, context.now().await?);
-    let deployed =
-        guardian::contracts().into_iter().filter_map(|name| Some((name, network.contract(name).ok()?)));
+    let deployed = guardian::contracts().filter_map(|name| Some((name, network.contract(name).ok()?)));
     let deployed = Vec::from_iter(deployed);
     let guardians = deployed.iter().map(|(_, contract)| guardian::query(context.chain(), &contract.address));
     let mut sunsets = vec![];
