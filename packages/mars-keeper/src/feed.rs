@@ -74,7 +74,7 @@ impl Entry {
 impl Round {
     pub async fn read(shared: &Shared) -> Result<Self> {
         let quotes = shared.markets.quotes(&shared.watcher, &shared.health).await;
-        let tick = shared.tick().await?;
+        let tick = shared.tick_for(Job::Feed).await?;
         let sources = sources(tick).await?;
         let fed = sources.sources.iter().filter(|entry| entry.source.feeders().is_some());
         let fed: Vec<AssetUnchecked> = fed.map(|entry| entry.asset.clone().into()).collect();

@@ -254,7 +254,7 @@ async fn repeat(shared: &Shared, account: &mut Account, jobs: &[Job]) {
         ticks.tick().await;
         for job in jobs {
             // The watcher raises one alert for a missing node, instead of one per job.
-            let Ok(tick) = shared.tick().await else { break };
+            let Ok(tick) = shared.tick_for(*job).await else { break };
             if let Some(results) = Run::new(shared, account, *job, Mode::InTurn(&mut turns)).all(tick).await {
                 record(shared, *job, &results);
             }

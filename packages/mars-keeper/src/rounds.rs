@@ -86,7 +86,7 @@ impl<'a> Run<'a> {
                 break;
             }
             // Also after the last round: a job reports a failed part only when its other parts have nothing to do.
-            tick = shared.tick().await?;
+            tick = shared.tick_for(job).await?;
             calls = job.due(shared, tick.by(self.account.sender())).await?;
             for (call, refused) in rejected {
                 if calls.iter().any(|other| other.messages == call.messages || other.why == call.why) {
@@ -175,7 +175,7 @@ impl<'a> Run<'a> {
         meanwhile: impl Future<Output = ()>,
     ) -> Outcome {
         let (shared, job) = (self.shared, self.job);
-        let estimate = match shared.estimate(account, call, tick.now).await {
+        let estimate = match shared.estimate(account, job, call, tick.now).await {
             Ok(estimate) => estimate,
             Err(Error::Rejected(refused)) => {
                 shared.watcher.log(&format!("{job}: {}: the chain would reject it: {refused}", call.why));
@@ -234,7 +234,7 @@ impl<'a> Run<'a> {
 
 /// Does a job without waiting for other keepers.
 pub async fn once(shared: &Shared, account: &mut Account, job: Job) -> Vec<Result<Planned>> {
-    match shared.tick().await {
+    match shared.tick_for(job).await {
         Ok(tick) => Run::new(shared, account, job, Mode::Once).all(tick).await.unwrap_or_default(),
         Err(error) => vec![Err(error)],
     }

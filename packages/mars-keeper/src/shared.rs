@@ -7,7 +7,7 @@ use cosmwasm_std::{Decimal, Uint128};
 use mars_client::coins::Coins;
 use mars_client::network::amount::Amount;
 use mars_client::network::{GasPrice, Network};
-use mars_client::{Error, Kind, Result};
+use mars_client::{Error, Kind, Mars, Result};
 
 use crate::account::{Account, Budget, Estimate};
 use crate::config::Config;
@@ -118,7 +118,20 @@ impl Shared {
 
     /// See [`Watcher::tick`].
     pub async fn tick(&self) -> Result<Tick<'_>> {
-        let tick = self.watcher.tick().await?;
+        self.tick_on(&self.watcher.mars).await
+    }
+
+    /// The same, on the job's connection.
+    pub async fn tick_for(&self, job: Job) -> Result<Tick<'_>> {
+        self.tick_on(self.mars_for(job)).await
+    }
+
+    fn mars_for(&self, job: Job) -> &Mars {
+        if matches!(job, Job::Feed | Job::Guard) { &self.watcher.urgent } else { &self.watcher.mars }
+    }
+
+    async fn tick_on<'a>(&self, mars: &'a Mars) -> Result<Tick<'a>> {
+        let tick = self.watcher.tick_on(mars).await?;
         self.clock.lock().unwrap_or_else(PoisonError::into_inner).update(tick.now);
         Ok(tick)
     }
@@ -129,9 +142,9 @@ impl Shared {
     }
 
     /// Simulates a call.
-    pub async fn estimate(&self, account: &mut Account, call: &Call, now: u64) -> Result<Estimate> {
+    pub async fn estimate(&self, account: &mut Account, job: Job, call: &Call, now: u64) -> Result<Estimate> {
         account.expire_bid(now);
-        account.estimate(&self.watcher.mars, call).await
+        account.estimate(self.mars_for(job), call).await
     }
 
     /// Tells whether a call with this reward is worth a fee. One without a reward is a duty, at any fee.
@@ -145,7 +158,7 @@ impl Shared {
 
     /// Sends a call and waits for its result.
     pub async fn send(&self, account: &mut Account, job: Job, call: &Call, now: u64) -> Result<Planned> {
-        let estimate = self.estimate(account, call, now).await;
+        let estimate = self.estimate(account, job, call, now).await;
         let estimate = estimate.inspect_err(|_| self.watcher.metrics.call(job, "failed"))?;
         self.send_estimated(account, job, call, estimate, now).await
     }

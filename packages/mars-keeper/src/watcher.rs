@@ -39,6 +39,8 @@ pub struct Scope {
 
 pub struct Watcher {
     pub(crate) mars: Mars,
+    /// A connection of its own for price reports and pauses, which must not queue behind other jobs' queries.
+    pub(crate) urgent: Mars,
     /// The addresses behind `mars`.
     pub(crate) nodes: Vec<String>,
 
@@ -67,12 +69,13 @@ impl Watcher {
             )));
         }
         let nodes = addresses(nodes, &network)?;
-        let chain = Chain::with_nodes(
-            &nodes.iter().map(String::as_str).collect::<Vec<_>>(),
-            Some(&network.chain_id),
-        )?;
+        let addresses = Vec::from_iter(nodes.iter().map(String::as_str));
+        let connect = || Chain::with_nodes(&addresses, Some(&network.chain_id));
+        let (chain, urgent) = (connect()?, connect()?);
+        let mars = Mars::new(chain, network);
         Ok(Self {
-            mars: Mars::new(chain, network),
+            urgent: mars.on(urgent),
+            mars,
             nodes,
             metrics: Metrics::new()?,
 
@@ -141,12 +144,16 @@ impl Watcher {
 
     /// The chain at the latest block of its best node, if that is up to date.
     pub(crate) async fn tick(&self) -> Result<Tick<'_>> {
-        let (chain, network) = (self.mars.chain(), self.mars.network());
+        self.tick_on(&self.mars).await
+    }
+
+    pub(crate) async fn tick_on<'a>(&self, mars: &'a Mars) -> Result<Tick<'a>> {
+        let (chain, network) = (mars.chain(), mars.network());
         let status = chain.status().await?;
         self.metrics.set(gauges::BLOCK_TIME, &[], status.block_time);
         node::check(&status, &network.chain_id, self.max_block_age, clock())
             .map_err(|reason| Error::Unreachable { node: http::redact(chain.node()), reason })?;
-        Ok(Tick::new(&self.mars, status.block_time))
+        Ok(Tick::new(mars, status.block_time))
     }
 
     /// Runs a check once per period, and sends its notices. The check returns none if it has no node. Never returns.

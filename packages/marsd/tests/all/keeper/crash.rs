@@ -178,6 +178,7 @@ fn a_crash_is_cleared_in_batches() {
         loans_that_always_fail_do_not_block_the_others,
         a_rival_must_take_a_loan_of_each_transaction,
         prices_and_the_peg_do_not_wait_for_a_batch_of_their_key,
+        prices_do_not_queue_behind_quotes_that_hang,
         small_batches_go_into_crowded_blocks,
         the_last_of_the_budget_buys_a_smaller_batch,
         batches_shrink_to_the_gas_that_the_chain_allows,
@@ -309,6 +310,25 @@ fn prices_and_the_peg_do_not_wait_for_a_batch_of_their_key(crash: &Crash) {
     mars.run("dev automine on");
     keeper.logs("feed: 1 price: ");
     keeper.until("the liquidations", || (crash.debt() == SOUND).then_some(()));
+}
+
+fn prices_do_not_queue_behind_quotes_that_hang(crash: &Crash) {
+    let (price, hanging) = (crash.mars.path("price"), Arc::new(AtomicUsize::new(0)));
+    let source =
+        format!("{{ name = 'BTC', min_sources = 1, sources = [{{ command = ['cat', {price:?}] }}] }}");
+    crash.keeper("keeper", 5_000, 5_000, &format!("feed.keys = ['feeder1']\nasset = [{source}]"));
+    let counted = hanging.clone();
+    let node = proxy::start(&crash.chain.rpc, move |call, reply| {
+        let hangs = call["params"]["data"].to_string().contains(&hex::encode("simulate_liquidate"));
+        counted.fetch_add(hangs.into(), Ordering::Relaxed);
+        (!hangs).then_some(reply)
+    });
+    let keeper = Service::start(&crash.mars.home, &["keeper", "run", "liquidate", "feed", "--node", &node]);
+    // The quotes of a lost batch are repeated alone, and take all the requests that a connection may have open.
+    keeper.until("the repeated quotes", || (hanging.load(Ordering::Relaxed) > 16).then_some(()));
+    fs::write(price, "44800").unwrap();
+    keeper.logs("feed: 1 price: ");
+    assert!(!keeper.log().contains("timed out"), "the quotes gave up first: {}", keeper.log());
 }
 
 fn small_batches_go_into_crowded_blocks(crash: &Crash) {

@@ -19,7 +19,7 @@ fn mistaken_messages_warn() {
     let nobody = AccountId::new("mars", &[7; 32]).unwrap().to_string();
     let grant = |to: &str| action(&format!("send = {{ to = '{to}', amount = '100000000XMS' }}"));
     mars.assert_warns(&grant(&nobody), &nobody, "no such account");
-    mars.assert_warns(&grant("staking"), "pays 100,000,000 XMS to staking", "it is lost");
+    mars.assert_warns(&grant("staking"), "pays 100,000,000 XMS to staking", "it credits nobody");
 
     let rules = "{ max_age = '2m', deviation = '2%', memory = '10m', min_fresh = 3 }";
     let listing = [
