@@ -8,7 +8,7 @@ use std::ops::{Range, RangeInclusive};
 use serde_json::json;
 
 use self::bracket::Bracket;
-use super::response::{BlockEvents, BlockMeta, Blockchain, GenesisChunk, NodeStatus};
+use super::response::{BlockEvents, BlockMeta, Blockchain, GenesisChunk};
 use super::transport::{Call, Verdict};
 use super::{Chain, Event, together};
 use crate::{Error, Result};
@@ -23,8 +23,7 @@ const PAGES_AT_ONCE: usize = 320;
 impl Chain {
     /// The oldest block that the node keeps.
     pub(crate) async fn oldest_block(&self) -> Result<u64> {
-        let status: NodeStatus = self.call("status", json!({})).await?;
-        Ok(status.sync_info.earliest_block_height.max(1))
+        Ok(self.node_status().await?.sync_info.earliest_block_height.max(1))
     }
 
     /// The times of these blocks, in seconds since 1970. `progress` is told how many are known.
@@ -94,6 +93,10 @@ impl Chain {
     /// Describes up to [`HEADERS`] blocks, newest first, except those that the node has pruned. Fails with `NotFound` if
     /// it has not reached the newest.
     pub(super) async fn kept_metas(&self, range: RangeInclusive<u64>) -> Result<Vec<BlockMeta>> {
+        self.recall(format!("headers {range:?}"), Box::pin(self.ask_for_metas(range))).await
+    }
+
+    async fn ask_for_metas(&self, range: RangeInclusive<u64>) -> Result<Vec<BlockMeta>> {
         let (oldest, newest) = (*range.start(), *range.end());
         let params = json!({"minHeight": oldest.to_string(), "maxHeight": newest.to_string()});
         // A node silently cuts the range to the blocks that it has, and names the cut range if that is empty.
@@ -107,7 +110,8 @@ impl Chain {
             Ok(found) if found.block_metas.len() == range.clone().count() => Verdict::Accept,
             _ => Verdict::Elsewhere,
         };
-        let answer = self.shared.transport.call(&Call::new("blockchain", params), judge).await?;
+        let call = Call { may_share: self.remembers(), ..Call::new("blockchain", params) };
+        let answer = self.shared.transport.call(&call, judge).await?;
         let metas = match answer {
             _ if is_behind(&answer) => return Err(lacks(&range)),
             Err(Error::Protocol { reason, .. }) if reason.starts_with("min height") => Vec::new(),

@@ -96,7 +96,7 @@ pub(crate) struct Blockchain {
     pub block_metas: Vec<BlockMeta>,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub(crate) struct BlockMeta {
     #[serde(default)]
     pub block_id: BlockId,
@@ -108,12 +108,12 @@ pub(crate) struct BlockMeta {
     pub header: Header,
 }
 
-#[derive(Default, Deserialize)]
+#[derive(Clone, Default, Deserialize)]
 pub(crate) struct BlockId {
     pub hash: String,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub(crate) struct Header {
     #[serde(deserialize_with = "number")]
     pub height: u64,

@@ -21,7 +21,8 @@ fn traffic(mars: &Protocol, chain: &Running, aim: usize, command: impl Fn() -> S
     let traffic =
         Traffic::of(&chain.rpc, aim, |node| drop(mars.run(&format!("{} --node {node}", command()))));
     let mut asked = BTreeSet::new();
-    for call in traffic.calls() {
+    // The end of a search is repeated on purpose, in case a node lags.
+    for call in traffic.calls().filter(|call| call["method"] != "tx_search") {
         assert!(
             asked.insert(format!("{} {}", call["method"], call["params"])),
             "{}: twice {call}",
@@ -98,6 +99,8 @@ fn queries_read_their_rows_together() {
     let payroll = format!("tx gov template payroll {} --total 30XMS", table(&mars, 30));
     let template = mars.home.exits(0, &Vec::from_iter(payroll.split(' ')));
     fs::write(mars.path("payroll.toml"), &template.get_output().stdout).unwrap();
+    mars.run("tx staking stake 2500000XMS --from voter");
+    mars.run("dev mine");
     mars.run("tx gov propose payroll.toml --allow-failing --from voter");
     for (aim, query) in [
         (1, r#"wasm contract-state smart treasury {"config":{}}"#),
