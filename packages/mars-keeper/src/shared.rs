@@ -79,7 +79,7 @@ impl Shared {
         let (max_daily_spend, fee_decimals) = (spend.value, spend.asset.decimals());
         let (chain, outputs) = (&config.chain, config.watch.clone());
         let watcher = Watcher::new(network, &chain.nodes, chain.max_block_age, outputs, log)?;
-        let markets = Markets::new(&config.sources(), &watcher.mars)?;
+        let markets = Markets::new(&config.sources(), &watcher.urgent)?;
         let routes = config.routes.iter().map(|route| Route::new(route, &watcher)).collect::<Result<_>>()?;
         Ok(Self {
             config,

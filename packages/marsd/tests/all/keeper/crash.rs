@@ -316,7 +316,9 @@ fn prices_do_not_queue_behind_quotes_that_hang(crash: &Crash) {
     let (price, hanging) = (crash.mars.path("price"), Arc::new(AtomicUsize::new(0)));
     let source =
         format!("{{ name = 'BTC', min_sources = 1, sources = [{{ command = ['cat', {price:?}] }}] }}");
-    crash.keeper("keeper", 5_000, 5_000, &format!("feed.keys = ['feeder1']\nasset = [{source}]"));
+    // The oracle has no pool for it here, but the source must get that answer.
+    let pool = "{ name = 'XMS', min_sources = 1, sources = ['pool'] }";
+    crash.keeper("keeper", 5_000, 5_000, &format!("feed.keys = ['feeder1']\nasset = [{source}, {pool}]"));
     let counted = hanging.clone();
     let node = proxy::start(&crash.chain.rpc, move |call, reply| {
         let hangs = call["params"]["data"].to_string().contains(&hex::encode("simulate_liquidate"));
@@ -328,7 +330,8 @@ fn prices_do_not_queue_behind_quotes_that_hang(crash: &Crash) {
     keeper.until("the repeated quotes", || (hanging.load(Ordering::Relaxed) > 16).then_some(()));
     fs::write(price, "44800").unwrap();
     keeper.logs("feed: 1 price: ");
-    assert!(!keeper.log().contains("timed out"), "the quotes gave up first: {}", keeper.log());
+    let log = keeper.log();
+    assert!(!log.contains("timed out") && !log.contains("no response within"), "{log}");
 }
 
 fn small_batches_go_into_crowded_blocks(crash: &Crash) {
