@@ -214,9 +214,9 @@ export class Sender {
   /** Until when, by this machine's clock, a plan that `began` then may be broadcast. */
   private async lastMoment({ deadline }: Plan, began: number): Promise<number> {
     const age = Date.now() - began;
-    // A fresh plan has just read the chain's time.
+    // A fresh plan has just read the chain's time, but developer controls can move that at any moment.
     const now =
-      age >= 0 && age <= FRESH_FOR
+      age >= 0 && age <= FRESH_FOR && this.chain.network.file.network_type !== "devnet"
         ? deadline - VALID_FOR + Math.ceil(age / 1000)
         : await nextTime(this.chain.rpc, this.chain.network);
     const left = deadline - INCLUSION - now;
